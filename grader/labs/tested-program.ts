@@ -1,17 +1,17 @@
 /** Which program the open tests run, if it is not the one under `labs/`. */
 import { LABS, type Lab } from './index.ts';
 
-/** vitest starts processes of its own: they are told by their environment. */
+/** An environment variable passes the choice on to vitest's worker processes. */
 const VARIABLE = 'TESTED_PROGRAM';
 
 export type TestedProgram = { readonly lab: Lab; /** Its index.ts. */ readonly entry: string };
 
-/** What a process must find in its environment to test this program. */
+/** Returns the environment variables that make a child process test this program. */
 export const nameTestedProgram = ({ lab, entry }: TestedProgram): NodeJS.ProcessEnv => ({
   [VARIABLE]: `${lab.id} ${entry}`,
 });
 
-/** The program that `npm run open lab3 -- --entry FILE` has named. */
+/** Returns the program selected by `npm run open lab3 -- --entry FILE`, if any. */
 export function findTestedProgram(): TestedProgram | undefined {
   const [, id, entry] = /^(\w+) (.+)$/.exec(process.env[VARIABLE] ?? '') ?? [];
   const lab = LABS.find((one) => one.id === id);

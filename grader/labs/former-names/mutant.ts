@@ -1,4 +1,4 @@
-/** `#kit/mutant`, with the names of release 39f4c18. */
+/** `#kit/mutant`, plus deprecated aliases for the names in release 39f4c18. */
 import type { MutantDeclaration } from '../../kit/mutant.ts';
 
 export * from '../../kit/mutant.ts';

@@ -1,4 +1,4 @@
-/** How a run of Lab 1 is drawn: each call has a colour, and the bank shows its books. */
+/** Lab 1's run diagram: each call gets a color, and the bank's card shows its books. */
 import { shorten, type Cells, type NodeId, type Plain, type TraceEvent } from '#harness';
 import type { Books } from '../../../labs/lab1-rpc/types.ts';
 import { isFields } from '../../kit/values.ts';
@@ -27,7 +27,7 @@ function follow(nodes: Nodes, event: TraceEvent): Nodes {
   return node === before ? nodes : { ...nodes, [event.node]: node };
 }
 
-/** What is on the disk, and what of it is being replaced. */
+/** Describes the balances and the receipt count, marking values that aren't durable yet. */
 function describeBooks(disk: Cells, unsaved: Cells): Chip[] {
   const [old, books] = [disk['books'], unsaved['books'] ?? disk['books']] as readonly unknown[];
   const { balances = {}, receipts = 0 } = (books ?? {}) as Partial<Books>;
@@ -62,7 +62,7 @@ function describeNode(node: NodeId, { disk, unsaved, calls }: Node): StateCard {
   };
 }
 
-/** All messages about one call have one colour: those of its memo, and what has its id. */
+/** Colors events by call. A call is identified by its memo, or else by the message's ID. */
 function createPainter(): Painter {
   const colours = new Map<string, number>();
   const callsById = new Map<string, number>();
@@ -88,7 +88,7 @@ function createPainter(): Painter {
   };
 }
 
-/** What each rule looks at. Those of progress look at the time, whatever happens. */
+/** The rules checked at each kind of event. Rules that only watch a deadline aren't listed. */
 const CHECKS = {
   request: [
     'wire-format',

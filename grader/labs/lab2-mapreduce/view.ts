@@ -1,4 +1,4 @@
-/** How a run of Lab 2 is drawn: each task has a colour, and the job shows how far it is. */
+/** Lab 2's run diagram: each task gets a color, and a card shows the job's progress. */
 import { canonical, shorten, type NodeId, type Plain, type TraceEvent } from '#harness';
 import { isFields } from '../../kit/values.ts';
 import type { Chip, LabView, Painter, StateCard } from '../../viewer/lab-view.ts';
@@ -6,7 +6,7 @@ import type { OutputChange } from './story/file-store.ts';
 import { labels } from './story/labels.ts';
 
 type Worker = {
-  /** What it maps now, and the keys that it has reduced in this life. */
+  /** The inputs being mapped. `keys` counts the keys reduced since the last restart. */
   readonly inputs: readonly string[];
   readonly keys: number;
 };
@@ -16,13 +16,13 @@ type Job = {
   readonly outputs: { readonly [name: string]: OutputChange };
   readonly workers: { readonly [node: NodeId]: Worker };
   readonly coordinator: NodeId | undefined;
-  /** What the coordinator would know after a crash. */
+  /** The coordinator's durable state. */
   readonly memory: Plain | undefined;
 };
 
 const IDLE: Worker = { inputs: [], keys: 0 };
 
-/** What the given code tells of the job. */
+/** Updates the job from a probe event. */
 function followProbe(job: Job, node: NodeId, name: string, data: Plain): Job {
   const worker = job.workers[node] ?? IDLE;
   const withWorker = (changed: Partial<Worker>): Job => ({
@@ -112,8 +112,8 @@ function describeState(job: Job, nodes: readonly NodeId[]): StateCard[] {
 }
 
 /**
- * A task is what the coordinator asks of a worker; asked again, it is the same. Whatever the worker
- * does until the next one comes is done for it.
+ * Colors events by task. Each distinct message from the coordinator counts as a task, so retries
+ * share a color. A worker's events take the color of the last task it received.
  */
 function createPainter(): Painter {
   const colours = new Map<string, number>();
@@ -134,7 +134,7 @@ function createPainter(): Painter {
   };
 }
 
-/** What each rule looks at. Those of progress look at the time, whatever happens. */
+/** The rules checked at each kind of event. Rules that only watch a deadline aren't listed. */
 const CHECKS = {
   output: [
     'output-is-whole',

@@ -19,7 +19,7 @@ export const cluster: ClusterLab = {
     show('Five times a second, a command is proposed to every server. Leaders accept it.');
     for (let n = 1; ; n++) {
       await sleep(200);
-      // Nobody waits for a server that is down.
+      // Don't await the calls, so that a server that is down can't stall the demo.
       for (const node of roles.keys()) void invoke(node, 'propose', `command ${n}`);
     }
   },

@@ -7,7 +7,7 @@ import { createServerBoot } from './story/boot.ts';
 
 const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 const PAUSE = 20;
-/** An entry that is not applied by then may never be: its leader may have been deposed. */
+/** How long to wait for an entry to be applied. It may never be, if its leader was deposed. */
 const MAX_WAIT_MS = 1500;
 
 /** Adds `waitForCommand` to what a server's `start` returned. */
@@ -31,7 +31,7 @@ export function createWaitingBoot(program: NodeProgram, role: Plain): BootRealNo
       });
     return {
       ...server,
-      /** The command at an index, as soon as it is applied. */
+      /** Resolves to the command at `index` once it is applied, or to null after a timeout. */
       async waitForCommand(index: Index): Promise<Plain> {
         await Promise.race([isApplied(index), env.sleep(MAX_WAIT_MS)]);
         return applied.get(index) ?? null;
@@ -42,7 +42,7 @@ export function createWaitingBoot(program: NodeProgram, role: Plain): BootRealNo
 
 class RaftClient implements CrashTestClient {
   readonly #cluster: Pick<ClusterApi, 'invoke' | 'sleep'>;
-  /** The server that accepted the last command, as a place in the list. */
+  /** The presumed leader's index in `SERVERS`, modulo its length. */
   #leader = 0;
   #lastIndex: Index = 0;
 
@@ -55,7 +55,7 @@ class RaftClient implements CrashTestClient {
     while (!(await this.#propose(command))) await this.#cluster.sleep(PAUSE);
   }
 
-  /** One try. Returns whether the command has been applied. */
+  /** Makes one attempt, and returns whether the command was applied. */
   async #propose(command: Command): Promise<boolean> {
     const asked = this.#leader;
     const server = SERVERS[asked % SERVERS.length] as NodeId;
@@ -71,12 +71,12 @@ class RaftClient implements CrashTestClient {
     return true;
   }
 
-  /** Writes until every server has applied all that was acknowledged before. */
+  /** Keeps writing until every server has applied all previously acknowledged commands. */
   async readBack(): Promise<void> {
     const acknowledged = this.#lastIndex;
     let next = 0;
     const writeMore = () => this.write(--next);
-    // An index is lower than that only if acknowledged entries have gone.
+    // This takes more than one write only if acknowledged entries were lost.
     while (this.#lastIndex <= acknowledged) await writeMore();
     const last = this.#lastIndex;
     // A new leader applies nothing before it has committed an entry of its own term (§5.4.2).

@@ -1,4 +1,4 @@
-/** What each rule looks at. Those of progress look at the time, whatever happens. */
+/** The rules checked at each kind of event. Rules that only watch a deadline aren't listed. */
 export const CHECKS = {
   RequestVote: [
     'wire-format',

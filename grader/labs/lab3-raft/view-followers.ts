@@ -1,6 +1,6 @@
 /**
- * What a leader can know of its followers' logs. How a program keeps that is its own affair: here
- * it follows from the messages that were seen.
+ * Tracks what a leader knows about its followers' logs. Programs store this however they like, so
+ * it is inferred from their messages.
  */
 import type { EventOf, NodeId } from '#harness';
 import type { Index, Term } from '../../../labs/lab3-raft/types.ts';
@@ -8,19 +8,19 @@ import type { CardLine, Chip } from '../../viewer/lab-view.ts';
 import { parseReply, parseRequest } from './story/wire.ts';
 
 type Follower = {
-  /** Up to here the follower has acknowledged the log. */
+  /** The highest index that the follower has acknowledged. */
   readonly matchIndex: Index;
-  /** From here the leader sends. */
+  /** The first index that the leader sends to this follower. */
   readonly nextIndex: Index;
-  /** Requests whose `ok` would say more than is known: their calls, and where they end. */
+  /** Pending requests that would advance `matchIndex`, each with the last index it covers. */
   readonly open: readonly (readonly [call: number, end: Index])[];
 };
 export type Followers = { readonly [node: NodeId]: Follower };
 
-/** A follower that cannot be reached leaves every request open. The last ones are enough. */
+/** Caps the pending requests per follower, since an unreachable one never answers any. */
 const MAX_OPEN = 32;
 
-/** @returns the same object if the request says nothing new, as most heartbeats do */
+/** @returns the same object if the request changes nothing, like most heartbeats */
 export function followRequest(followers: Followers, event: EventOf<'send'>): Followers {
   const request = parseRequest(event.message);
   if (!request || request.method === 'RequestVote') return followers;
@@ -41,7 +41,7 @@ export function followRequest(followers: Followers, event: EventOf<'send'>): Fol
   return { ...followers, [event.to]: { matchIndex, nextIndex, open: stillOpen } };
 }
 
-/** @param term that of the leader: an answer from another one does not count */
+/** @param term the leader's term; replies from other terms are ignored */
 export function followAnswer(
   followers: Followers,
   term: Term,

@@ -7,7 +7,7 @@ import { StoreClient } from './story/crash-test-client.ts';
 
 const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 const CLIENT: NodeId = 'c1';
-/** Fewer than a server keeps sessions. */
+/** Stays below the server's session limit. */
 const CLERKS = 16;
 const KEYS = ['a', 'b', 'c', 'd', 'e'];
 

@@ -1,7 +1,7 @@
 import { createSteps } from '../../kit/create-steps.ts';
 import type { LabManifest } from '../../kit/manifest.ts';
 
-/** What is graded, in which order, for how much. */
+/** Lab 4's parts, steps, scenarios and points. */
 export const lab4: LabManifest = {
   id: 'lab4',
   folder: 'lab4-kv',

@@ -1,4 +1,4 @@
-/** How a run of Lab 4 is drawn: as one of Lab 3, with what the store holds, and the calls. */
+/** Lab 4's run diagram: Lab 3's, plus the store's contents and the clients' calls. */
 import { shorten, type NodeId, type Plain, type TraceEvent } from '#harness';
 import type { Index } from '../../../labs/lab3-raft/types.ts';
 import type { Key, Session, Value } from '../../../labs/lab4-kv/types.ts';
@@ -14,14 +14,14 @@ import {
 import { formatCommand, formatValue, labels } from './story/labels.ts';
 import { operationsIn, valueAfter } from './story/wire.ts';
 
-/** What the log makes of an empty store, if each request is executed once. */
+/** The state that results from replaying the log, executing each request once. */
 type Store = {
   readonly data: { readonly [key: string]: Value };
   readonly sessions: { readonly [client: string]: number };
 };
-/** The stores after each entry of a log, in blocks: to add one copies one block, not all. */
+/** The store after each log entry, grouped in blocks so that adding one copies only its block. */
 type Stores = { readonly [block: number]: { readonly [index: Index]: Store } };
-/** What a server has returned of its own copy, when it had applied the log up to `index`. */
+/** The results of `peek` calls on a server while its last applied entry was `index`. */
 type Peeks = {
   readonly index: Index;
   readonly keys: { readonly [call: number]: Key };
@@ -32,13 +32,13 @@ type State = {
   /** The store after each entry of the log: it is the same on every server. */
   readonly stores: Stores;
   readonly peeks: { readonly [node: NodeId]: Peeks };
-  /** Of each client. */
+  /** Each client's calls. */
   readonly calls: { readonly [node: NodeId]: Calls };
 };
 
 const EMPTY: Store = { data: {}, sessions: {} };
 
-/** As many as make blocks and their number about as large, in a long run. */
+/** Roughly the square root of a long run's log length, which minimizes copying. */
 const BLOCK_SIZE = 128;
 const blockOf = (index: Index): number => Math.floor(index / BLOCK_SIZE);
 
@@ -52,7 +52,7 @@ function followApply(stores: Stores, index: Index, command: Plain): Stores {
   return { ...stores, [block]: { ...stores[block], [index]: store } };
 }
 
-/** The sessions that stand beside operations in a command, at any depth. */
+/** Finds the first `session` field in a command, at any depth. */
 function findSession(command: Plain): Session | undefined {
   if (!isFields(command)) return undefined;
   const { session } = command;
@@ -107,13 +107,13 @@ const describeValue = ([key, value]: readonly [Key, Value]): Chip => ({
   text: `${shorten(key)} = ${formatValue(value)}`,
 });
 
-/** What each key holds. */
+/** Returns a chip for each key that has a value. */
 export const describeData = (data: Store['data']): Chip[] =>
   Object.entries(data)
     .filter(([, value]) => value !== null)
     .map(describeValue);
 
-/** @param peeks what the server has returned, which may be something else than its log says */
+/** @param peeks the values that the server returned, which may disagree with its log */
 function describeStore({ data, sessions }: Store, peeks: Peeks['values']): StateCard['lines'] {
   const wrong = Object.entries(peeks).filter(([key, value]) => value !== (data[key] ?? null));
   const clients = Object.entries(sessions).map(([client, number]): Chip => ({
@@ -144,7 +144,7 @@ function describeNode(
   return { ...card, lines: [...card.lines, ...(store ? describeStore(store, shownValues) : [])] };
 }
 
-/** What a rule of Raft knows from its own stories, it is told here by the given code. */
+/** Lab 3's checks. Here the results of Raft calls arrive as `proposed` probes, not as returns. */
 const RAFT_CHECKS = Object.fromEntries(
   Object.entries(raftView.checks ?? {}).map(([subject, rules]) => [
     subject === 'return' ? 'proposed' : subject,
@@ -152,7 +152,7 @@ const RAFT_CHECKS = Object.fromEntries(
   ]),
 );
 
-/** What each rule looks at. Those of progress look at the time, whatever happens. */
+/** The rules checked at each kind of event. Rules that only watch a deadline aren't listed. */
 const CHECKS = {
   ...RAFT_CHECKS,
   ClientRequest: ['wire-format', 'one-name-per-clerk', 'one-number-per-call', 'opens-new-session'],

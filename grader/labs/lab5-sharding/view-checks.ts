@@ -1,6 +1,6 @@
 import { view as kvView } from '../lab4-kv/view.ts';
 
-/** Rules of Lab 4 that a sharded store is not judged by. */
+/** Lab 4 rules that don't apply to the sharded store. */
 const WITHOUT = new Set([
   'log-stays-short',
   'snapshot-is-small',
@@ -21,7 +21,7 @@ const STORE_CHECKS = Object.fromEntries(
 const STEP = ['wire-format', 'moves-by-the-map'];
 const PLAN = ['shards-have-owners', 'balanced', 'few-moves', 'only-the-change'];
 
-/** What each rule looks at. Those of progress look at the time, whatever happens. */
+/** The rules checked at each kind of event. Rules that only watch a deadline aren't listed. */
 export const CHECKS = {
   ...STORE_CHECKS,
   FreezeShard: STEP,

@@ -6,7 +6,7 @@ import { isFields } from '../../kit/values.ts';
 import { configNumber } from './story/map-tracker.ts';
 import { parseStep } from './story/wire.ts';
 
-/** A command that takes a step, or reads or writes a configuration, belongs to that. */
+/** Colors a migration step, or a read or write of a configuration, by configuration number. */
 export function findCommandColour(command: Plain): ColourKey | undefined {
   if (!isFields(command)) return undefined;
   if (!knownColours.has(command)) {
@@ -15,10 +15,10 @@ export function findCommandColour(command: Plain): ColourKey | undefined {
   return knownColours.get(command);
 }
 
-/** A command is the same object wherever it stands: in a message, in saves, and when applied. */
+/** Caches by identity: messages, saves and apply events all share one command object. */
 const knownColours = new WeakMap<object, ColourKey | undefined>();
 
-/** The configuration of a step, as the skeletons write it, in whatever wrapper. */
+/** Finds a migration step in the skeleton's format, at any depth, and returns its `num`. */
 function findStepNumber(command: Plain): ColourKey | undefined {
   if (!isFields(command)) return undefined;
   const { step, num } = command;
@@ -40,14 +40,14 @@ function findConfigNumber(command: Plain): ColourKey | undefined {
 type Message = { readonly call?: number; readonly args?: Plain };
 
 /**
- * A step has the colour of the configuration that says so. A request of a client has the colour of
- * the map by which it was sent: an old colour tells why it went to the wrong group.
+ * Colors a migration step by the configuration that requires it, and a client request by the map
+ * that routed it. An outdated color explains why a request went to the wrong group.
  */
 class ConfigPainter {
   /** The newest configuration that a node has read. */
   readonly #known = new Map<NodeId, ColourKey>();
   readonly #calls = new Map<number, ColourKey | undefined>();
-  /** What a node was asked last: it saves that. */
+  /** The color of the last request that each node received, as a fallback for its saves. */
   readonly #asked = new Map<NodeId, ColourKey | undefined>();
 
   #paintRequest(node: NodeId, message: Plain): ColourKey | undefined {

@@ -1,4 +1,4 @@
-/** What each group holds, as far as its replies show it: the form of its own state is its own. */
+/** Infers each group's shards from its replies, since programs store them however they like. */
 import type { EventOf, Plain } from '#harness';
 import { operationsIn, parseClientReply, parseClientRequest, valueAfter } from '#kit/lab4';
 import type { ClientRequestArgs, Key, Value } from '../../../labs/lab4-kv/types.ts';
@@ -14,7 +14,7 @@ import { parseStep, parseStepReply, type StepReply, type StepRequest } from './s
 
 type Data = { readonly [key: Key]: Value };
 
-/** A shard in a group. Of one that was deleted, the number is left. */
+/** A group's copy of a shard. A deleted shard keeps only its configuration number. */
 export type Holding = {
   /** The configuration of the last step that changed it. */
   readonly num: number;
@@ -24,13 +24,13 @@ export type Holding = {
 export type Holdings = { readonly [shard: Shard]: Holding };
 
 export type Shards = {
-  /** Those that stand in the directory, by their numbers. */
+  /** The configurations in the directory, indexed by number. */
   readonly configs: readonly Config[];
   readonly groups: { readonly [group: GroupId]: Holdings };
-  /** What was asked, and not answered so far, by the number of the call. */
+  /** Pending migration steps and client requests, by call ID. */
   readonly steps: { readonly [call: number]: StepRequest };
   readonly requests: { readonly [call: number]: ClientRequestArgs };
-  /** The last request of each client that was executed: a repeat changes nothing. */
+  /** Each client's last executed sequence number, used to ignore duplicates. */
   readonly executed: { readonly [client: string]: number };
 };
 
@@ -42,7 +42,7 @@ export const NO_SHARDS: Shards = {
   executed: {},
 };
 
-/** A configuration that the log of the directory brings. */
+/** Records any configurations written by a command in the directory's log. */
 export function followDirectory(shards: Shards, command: Plain): Shards {
   let { configs } = shards;
   for (const operation of operationsIn(command)) {
@@ -56,7 +56,7 @@ export function followDirectory(shards: Shards, command: Plain): Shards {
   return configs === shards.configs ? shards : { ...shards, configs };
 }
 
-/** The values of some keys, wherever they stand in a state that travels. */
+/** Finds the values of `keys` in a migrating shard's state, at any depth. */
 function findValues(state: Plain, keys: ReadonlySet<Key>): Data {
   if (typeof state !== 'object' || state === null) return {};
   const parts = Object.entries(state).map(([name, value]: [string, Plain]) =>
@@ -65,7 +65,7 @@ function findValues(state: Plain, keys: ReadonlySet<Key>): Data {
   return Object.assign({}, ...parts) as Data;
 }
 
-/** What a step has made of a shard, now that the group says `ok`. */
+/** Returns a shard's state after its group has replied `ok` to a migration step. */
 function takeStep(
   held: Holding | undefined,
   { method, args: { num, ...args } }: StepRequest,
@@ -98,7 +98,7 @@ function followStepReply(shards: Shards, group: GroupId | undefined, said: StepR
   return { ...shards, steps, groups };
 }
 
-/** A group that executes an operation serves its shard, and tells what was there before. */
+/** Records an executed operation. `answer` is the key's previous value. */
 function followExecution(
   shards: Shards,
   group: GroupId,
@@ -119,7 +119,7 @@ function followExecution(
   return { ...shards, executed, groups: { ...shards.groups, [group]: { ...own, [shard]: held } } };
 }
 
-/** @param group that of the sender, if it is a server */
+/** @param group the sender's group, if it belongs to one */
 export function followMessage(
   shards: Shards,
   group: GroupId | undefined,
@@ -132,7 +132,7 @@ export function followMessage(
   const done = parseStepReply(message);
   if (done) return followStepReply(shards, group, done);
   const said = parseClientReply(message);
-  // Most messages are of neither kind: they must cost no copy of what is open.
+  // Most messages are irrelevant here, so return before copying the pending requests.
   if (!said || !(said.call in shards.requests)) return shards;
   const { [said.call]: asked, ...requests } = shards.requests;
   if (!asked) return shards;

@@ -1,4 +1,4 @@
-/** How a run of Lab 5 is drawn: configurations have colours, and each group shows its shards. */
+/** Lab 5's run diagram: each configuration gets a color, and each group shows its shards. */
 import type { NodeId, Plain, TraceEvent } from '#harness';
 import type { Entry } from '../../../labs/lab3-raft/types.ts';
 import type { Config, GroupId, Shard } from '../../../labs/lab5-sharding/types.ts';
@@ -23,7 +23,7 @@ type State = {
   /** The disks and logs of all servers. */
   readonly servers: Cluster;
   readonly shards: Shards;
-  /** Of controllers and clients. */
+  /** The calls made by each controller and client. */
   readonly calls: { readonly [node: NodeId]: Calls };
 };
 
@@ -84,7 +84,7 @@ const describeShard = (shard: string | number, num: number): Chip => ({
   title: `shard ${shard}, configuration ${num}`,
 });
 
-/** What a group holds, and what it should hold by the newest configuration. */
+/** Describes a group's shards and data, and the shards that it has yet to receive. */
 function describeHoldings({ configs, groups }: Shards, group: GroupId): CardLine[] {
   const held = Object.entries(groups[group] ?? {});
   const select = (stage: Holding['stage']): Chip[] =>
@@ -113,14 +113,14 @@ const describeEntry = ({ command }: Entry): Chip => {
   return { text, ...(colour !== undefined && { colour }) };
 };
 
-/** A single server needs no elections: it has no role, and its term is the number of its lives. */
+/** A single-server group holds no elections, so its card shows no Raft role or term. */
 function describeNode(node: NodeId, { roles, servers, shards, calls }: State): StateCard[] {
   const role = roles[node];
   const own = calls[node];
   if (own) return [{ node, title: node, summary: role?.role ?? '', lines: [describeCalls(own)] }];
   const server = servers[node];
   if (!server) return [];
-  // It has started, and is told its role a moment later.
+  // A node's `role` probe comes just after its start event.
   if (!role || !('servers' in role)) return [{ node, title: node, summary: '', lines: [] }];
   const card = describeServer(node, server, describeEntry);
   const { badge: _, ...single } = card;

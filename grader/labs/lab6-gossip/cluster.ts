@@ -1,4 +1,4 @@
-/** Replicas on a real network. The user writes at the first and at the last, and sees them all. */
+/** Replicas on a real network. The user can write to the first and last, and watch them all. */
 import { isFields, type NodeId, type Plain } from '#harness';
 import type { Change, Found, Query } from '../../../labs/lab6-gossip/types.ts';
 import type { KeyBindings, ClusterLab, ClusterApi, NodeView } from '../../kit/cluster-lab.ts';
@@ -14,7 +14,7 @@ const ITEMS = ['tea', 'jam', 'egg', 'ham', 'oil', 'nut'];
 const COLOURS = ['red', 'blue', 'pink', 'gold'];
 const READ_EVERY_MS = 250;
 
-/** What a read has found. A program that is not finished may return anything. */
+/** Extracts a read's result defensively, since an unfinished program may return anything. */
 function readFound(answer: Plain | undefined): Found | undefined {
   const found = isFields(answer) ? answer['found'] : undefined;
   if (typeof found === 'number') return found;
@@ -27,7 +27,7 @@ const formatFound = (found: Found | undefined): string =>
 const read = async ({ invoke }: ClusterApi, node: NodeId, query: Query) =>
   readFound(await invoke(node, 'read', query, null));
 
-/** The row of a replica has its last answers. */
+/** Shows a replica's latest read results in its table row. */
 function createReplicaView(): NodeView {
   const keys = new Map<number, string>();
   const facts: Record<string, string> = Object.fromEntries(QUERIES.map(({ key }) => [key, '?']));
@@ -47,10 +47,10 @@ function createReplicaView(): NodeView {
   };
 }
 
-/** A write, and what it does in words; or why there is nothing to write. */
+/** A write and its description, or the reason why no write is possible. */
 type Choice = readonly [change: Change, done: string] | string;
 
-/** By their keys. */
+/** The write that each keyboard key triggers. */
 const CHOICES: Readonly<Record<string, (shown: Shown, order: Order) => Choice>> = {
   a({ items }, order) {
     const value = order(ITEMS).find((item) => !items.includes(item));
@@ -72,7 +72,7 @@ type Shown = { readonly items: readonly string[]; readonly colours: readonly str
 /** The two sides go through a list in opposite orders, so that they write different things. */
 type Order = (list: readonly string[]) => readonly string[];
 
-/** While all are up, a cut separates the first replica from the last. */
+/** Writes go to the first or last replica, which a partition separates if all replicas are up. */
 const keys: KeyBindings = {
   describe: ({ size }) =>
     `at n1: a add   r remove   s set the colour   c count   at n${size}: A R S C`,

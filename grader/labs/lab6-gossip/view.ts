@@ -1,6 +1,6 @@
 /**
- * How a run of Lab 6 is drawn. Messages and disks have the student's own form, so a replica's card
- * has only what clients have learnt of it.
+ * Lab 6's run diagram. Students choose their own message and disk formats, so a replica's card
+ * shows only what clients have observed.
  */
 import { isFields, type NodeId, type TraceEvent } from '#harness';
 import type { Found, Key } from '../../../labs/lab6-gossip/types.ts';
@@ -13,7 +13,7 @@ type Shown = { readonly key: Key; readonly found: Found; readonly at: number };
 
 type ReplicaState = {
   readonly calls: Calls;
-  /** The keys of the reads that have no answer so far, by call. */
+  /** The key of each pending read, by call ID. */
   readonly reading: { readonly [call: number]: Key };
   readonly shown: readonly Shown[];
   readonly writes: number;
@@ -22,7 +22,7 @@ type State = { readonly [node: NodeId]: ReplicaState };
 
 const NEW_REPLICA: ReplicaState = { calls: [], reading: {}, shown: [], writes: 0 };
 
-/** Of more keys, those that were read last. */
+/** A card shows at most this many keys, the most recently read ones. */
 const MAX_KEYS = 8;
 
 function followReplica(before: ReplicaState, event: TraceEvent): ReplicaState {

@@ -1,4 +1,4 @@
-/** How a run of Lab 7 is drawn. The protocol is the student's, so a card has disk and calls. */
+/** Lab 7's run diagram. Students design the protocol, so cards show only disks and calls. */
 import type { LabView } from '../../viewer/lab-view.ts';
 import { createPlainView } from '../../viewer/plain-view.ts';
 import { labels } from './story/labels.ts';

@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 class Mutant extends AtMostOnceServer {
   override serve(): void {
     const memory = this.loadMemory();
-    // It keeps the count like the record of a client.
+    // The count is stored as if it were a client's record.
     const lives = { settled: (memory['lives']?.settled ?? 0) + 1, results: {} };
     const kept: Memory = lives.settled % 100 === 0 ? {} : memory;
     this.env.disk.save({ memory: { ...kept, lives } });

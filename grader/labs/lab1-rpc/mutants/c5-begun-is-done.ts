@@ -9,11 +9,11 @@ export const declaration = defineMutant({
   rule: 'answers-eventually',
 });
 
-/** There is no answer to it, so the client is told nothing. */
+/** The placeholder result of a call that has begun. It is never sent to the client. */
 const BEGUN = 'begun';
 
 class Mutant extends AtMostOnceServer {
-  /** What was recorded at the beginning has to be overwritten at the end, for a read too. */
+  /** Treats reads as writes, so that their results also overwrite the placeholder. */
   protected override isRead(): boolean {
     return false;
   }

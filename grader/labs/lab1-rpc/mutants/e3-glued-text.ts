@@ -10,7 +10,7 @@ export const declaration = defineMutant({
   rule: 'ignores-forgeries',
 });
 
-/** All that is in it, in the order of its keys, and nothing between. */
+/** Concatenates all nested values in key order, without separators. */
 function glued(value: Plain): string {
   if (typeof value !== 'object' || value === null) return String(value);
   const fields = Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1));

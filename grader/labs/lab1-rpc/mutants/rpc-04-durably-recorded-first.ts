@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends AtMostOnceServer {
-  /** What was recorded at the beginning has to be overwritten at the end, for a read too. */
+  /** Treats reads as writes, so that their results also overwrite the placeholder. */
   protected override isRead(): boolean {
     return false;
   }

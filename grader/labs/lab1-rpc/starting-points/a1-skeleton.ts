@@ -1,8 +1,8 @@
-/** Before step A1: nothing is written. */
+/** Before step A1: nothing is implemented. */
 import { todo } from '#harness';
 import { startWith, type Parts } from '../../../../labs/lab1-rpc/node.ts';
 
-/** What a student who is at part A has of the others. */
+/** Stubs for the parts after Part A. */
 export const laterParts: Omit<Parts, 'createClient'> = {
   createServer: () => todo('B1'),
   putPayment: () => todo('C3'),

@@ -1,4 +1,4 @@
-/** Before step B4: of each client, the server knows the last call alone. */
+/** Before step B4: the server remembers only the last call from each client. */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import type { Result } from '../../../../labs/lab1-rpc/types.ts';
 import type { ClientRecord } from '../../../../solutions/lab1-rpc/server.ts';

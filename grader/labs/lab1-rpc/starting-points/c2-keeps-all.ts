@@ -1,4 +1,4 @@
-/** Before step C2: all results are on the disk, for ever, and requests have no watermark. */
+/** Before step C2: results stay on disk forever, and requests have no watermark. */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import type { Books, ClientEnv, RequestMessage } from '../../../../labs/lab1-rpc/types.ts';
 import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.ts';

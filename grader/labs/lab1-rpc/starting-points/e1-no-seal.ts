@@ -1,4 +1,4 @@
-/** Before step E1: all is right on a network where nobody lies, and there is no seal. */
+/** Before step E1: everything works on a trusted network, but messages aren't authenticated. */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import { parts } from '../../../../solutions/lab1-rpc/index.ts';
 

@@ -1,2 +1,2 @@
-/** Before step E3: nobody can forge a message, and the first pause is the same on every line. */
+/** Before step E3: messages can't be forged, but the first retry delay ignores the latency. */
 export { start } from '../mutants/e7-fixed-first-pause.ts';

@@ -14,7 +14,7 @@ export const declaration = defineMutant({
 
 type Numbered = Progress & { readonly number?: number };
 
-/** The number of a reply is the time since its worker started. */
+/** Uses the worker's uptime as each reply's sequence number. */
 class NumberingWorker extends Worker {
   readonly #startedAt: Millis = this.env.now();
 

@@ -16,7 +16,7 @@ class Mutant extends Coordinator {
   }
 }
 
-/** What a worker does not have is taken for no pairs. */
+/** Treats missing map output as empty. */
 export class TrustingWorker extends Worker {
   protected override async fetch(map: number, partition: number, source: NodeId): Promise<string> {
     return (await super.fetch(map, partition, source)) ?? '[]';

@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 
 class Mutant extends Coordinator {
   protected override async keepBusy(worker: NodeId): Promise<void> {
-    // One loop for all workers, in turn.
+    // A single loop serves all workers, round-robin.
     for (let turn = 0; worker === this.workers[0] && !this.isFinished(); turn++) {
       const next = this.workers[turn % this.workers.length] ?? worker;
       const task = this.chooseTask(next);

@@ -1,4 +1,4 @@
-/** MapReduce on real files: what runs in the process of a coordinator, or of a worker. */
+/** Sets up the coordinator and worker processes for MapReduce on real files. */
 import type { BootRealNode, Env, NodeId, Plain, TraceEvent } from '#harness';
 import type { NodeConfig } from '../../../../labs/lab2-mapreduce/node.ts';
 import type { NodeRow, NodeView, ProcessLab } from '../../../kit/cluster-lab.ts';
@@ -21,7 +21,7 @@ function createConfig(env: Env, life: Parameters<BootRealNode>[1], role: FileJob
   };
 }
 
-/** Counts what a worker has done in this life: a crash loses the output of its map tasks. */
+/** Counts a worker's map tasks since its last restart, because a crash loses their output. */
 class WorkerView implements NodeView {
   readonly #mapped = new Set<string>();
 

@@ -1,10 +1,10 @@
-/** A job whose inputs are files of this machine: what its workers call to compute. */
+/** The `Job` that workers call when the inputs are local files. */
 import type { Env, LifeHandle, Millis } from '#harness';
 import type { App } from '../../../../labs/lab2-mapreduce/apps.ts';
 import type { Job, Key, Value } from '../../../../labs/lab2-mapreduce/types.ts';
 import type { WorkerRole } from './roles.ts';
 
-/** ms: after so long, a worker that reduces lets its other events in. */
+/** How long a worker may keep reducing before it yields to other events. */
 const SLICE: Millis = 20;
 
 export function createFileJob(

@@ -1,4 +1,4 @@
-/** A job has one map task for each input. A large file is cut, so that all workers have work. */
+/** Splits large input files into pieces, one per map task, to keep all workers busy. */
 import fs from 'node:fs';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 
@@ -17,7 +17,7 @@ export type InputPiece = InputFile & {
   readonly end: number;
 };
 
-/** Computing a piece takes well under a second, so its worker does not look dead meanwhile. */
+/** A piece this size takes well under a second to map, so a busy worker isn't presumed dead. */
 export const PIECE_BYTES = 1_000_000;
 /** How much is read at a time when looking for a place to cut. */
 const WINDOW_BYTES = 65_536;
@@ -108,8 +108,8 @@ export function readBytes({ file, start, end }: InputPiece): Buffer {
 }
 
 /**
- * The same text gives the same result, however an editor has saved it: with a byte order mark,
- * with other ends of lines, or with an accent as a character of its own.
+ * Reads a piece, removing any byte order mark and normalizing line endings and Unicode, so that the
+ * result doesn't depend on which editor saved the file.
  */
 export function readPiece(piece: InputPiece): string {
   const text = readBytes(piece).toString('utf8');

@@ -1,11 +1,11 @@
-/** The file system that all workers share, when it is that of this machine. */
+/** Implements the workers' shared file system with local files. */
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import type { RealLifeHandle } from '#harness';
 import type { FileName, Files } from '../../../../labs/lab2-mapreduce/types.ts';
 import { readPiece, type InputPiece } from './input-pieces.ts';
 
-/** Names that mean the same on every system, and stay in their folder. */
+/** Accepts only portable file names that can't escape the output folder. */
 const isPlainName = (name: FileName): boolean => /^\w[\w.-]{0,100}$/.test(name);
 
 function resolveOutput(folder: string, name: FileName): string {
@@ -13,7 +13,7 @@ function resolveOutput(folder: string, name: FileName): string {
   return path.join(folder, name);
 }
 
-/** A full disk is nobody's bug: the process ends, and says so. */
+/** Prints an I/O error and exits. A full disk shouldn't be reported as a bug in the program. */
 function endForDisk(error: unknown): never {
   const { code, message } = error as NodeJS.ErrnoException;
   console.error(code === 'ENOSPC' ? 'The disk is full: free some space, and try again.' : message);
@@ -36,7 +36,7 @@ export function createRealFiles(
   folder: string,
 ): Files {
   const byName = new Map(pieces.map((piece) => [piece.name, piece]));
-  /** What changes a file is seen by others, so it waits for what was saved before. */
+  /** File changes are visible to other nodes, so they wait until earlier saves are durable. */
   const change = <T>(act: () => Promise<T>): Promise<T> =>
     new Promise((resolve) => {
       life.effect(() => void act().then(resolve, endForDisk));

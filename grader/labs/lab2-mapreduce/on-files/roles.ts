@@ -1,11 +1,11 @@
-/** What a job on real files says of its nodes. */
+/** Node roles and applications for a job on real files. */
 import type { NodeId } from '#harness';
 import type { App } from '../../../../labs/lab2-mapreduce/apps.ts';
 import { apps } from '../../../../labs/lab2-mapreduce/apps.ts';
 import type { Pair } from '../../../../labs/lab2-mapreduce/types.ts';
 import { cutIntoPieces, type InputFile, type InputPiece } from './input-pieces.ts';
 
-/** An application, as it can be sent to another process. */
+/** Identifies an application, in a form that can be sent to another process. */
 export type AppChoice =
   | { readonly app: 'wc' | 'index' | 'sort' }
   | { readonly app: 'grep'; readonly pattern: string };
@@ -28,7 +28,7 @@ export type WorkerRole = {
 export type FileJobRole = CoordinatorRole | WorkerRole;
 type Origin = Pick<InputPiece, 'source' | 'firstLine'>;
 
-/** The words of real texts also have marks: most vowels of Hindi are marks, for example. */
+/** Words may contain combining marks, such as most vowels in Hindi. */
 const listWords = (text: string): readonly string[] =>
   text.toLowerCase().match(/[\p{L}\p{N}'][\p{L}\p{M}\p{N}']*/gu) ?? [];
 

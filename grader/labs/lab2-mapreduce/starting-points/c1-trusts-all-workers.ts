@@ -1,9 +1,9 @@
-/** Before part C: nobody crashes, so no task is taken back and no output is missed. */
+/** Before part C: workers are assumed not to crash, so tasks are never reassigned or rerun. */
 import { startWith } from '../../../../labs/lab2-mapreduce/node.ts';
 import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
 import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';
 
-/** The name of an attempt is no matter either while there is one. */
+/** Uses one temporary file per partition, which is safe only with one attempt per task. */
 export class FirstWorker extends Worker {
   protected override temporaryName(partition: number): string {
     return `tmp-${partition}`;

@@ -1,4 +1,4 @@
-/** Before part D: a task that goes on for long is waited for. */
+/** Before part D: the coordinator waits for stragglers instead of starting backup tasks. */
 import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
 import { startWithCoordinator } from '../mutants/shared/start-with.ts';
 

@@ -12,7 +12,7 @@ export const declaration = defineMutant({
 class Mutant extends RaftServer {
   #leaderships: Leadership[] = [];
 
-  /** The votes stay, so that the next one finds a majority again. */
+  /** Keeps the votes after winning, so that each further vote wins the election again. */
   protected override countVotes(): void {
     const { votes } = this;
     super.countVotes();

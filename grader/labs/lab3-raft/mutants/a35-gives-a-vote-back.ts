@@ -3,7 +3,7 @@ import type { RequestVoteArgs, RequestVoteReply } from '../../../../labs/lab3-ra
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
-/** Told without faults, `3a-one-vote` passes: only a copy of a request shows the mistake there. */
+/** `3a-one-vote` passes without faults: it takes a duplicated request to expose this bug. */
 export const declaration = defineMutant({
   mistake:
     'After a repeated vote request, a server clears its vote and also votes for the next ' +
@@ -13,7 +13,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RaftServer {
-  /** The last term in which a candidate has asked for its vote again. */
+  /** The last term in which the candidate it voted for repeated its request. */
   #lostIn = 0;
 
   protected override onRequestVote(args: RequestVoteArgs): RequestVoteReply {

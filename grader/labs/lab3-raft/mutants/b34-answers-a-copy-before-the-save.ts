@@ -8,7 +8,7 @@ export const declaration = defineMutant({
   rule: 'term-durable',
 });
 
-/** Saves what came in one instant together; whoever has changed something waits for that. */
+/** Batches simultaneous changes into one save. Only the handler that starts it waits for it. */
 class Mutant extends RaftServer {
   saves = 0;
   batch: Promise<void> | undefined;

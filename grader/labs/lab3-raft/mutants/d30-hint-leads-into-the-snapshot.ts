@@ -11,7 +11,7 @@ export const declaration = defineMutant({
   rule: 'next-index-backs-off',
 });
 
-/** The follower refuses what its snapshot covers, and the leader follows hints forwards, too. */
+/** Followers reject requests that start inside their snapshot, and hints can raise nextIndex. */
 const decisions: typeof raftDecisions = {
   ...raftDecisions,
   matches: (log, { prevLogIndex, prevLogTerm }) => termAt(log, prevLogIndex) === prevLogTerm,

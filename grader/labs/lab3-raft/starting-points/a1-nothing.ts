@@ -1,4 +1,4 @@
-/** Before step A1: nothing is written. */
+/** Before step A1: nothing is implemented. */
 import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 

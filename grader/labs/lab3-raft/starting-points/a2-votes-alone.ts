@@ -1,4 +1,4 @@
-/** Before step A2: a server votes when it is asked, and does nothing by itself. */
+/** Before step A2: a server answers vote requests, but never starts an election. */
 import { todo } from '#harness';
 import { TermsOfRequestsAlone } from './a3-terms-of-requests-alone.ts';
 import { startWithServer } from '../mutants/shared/start-with.ts';

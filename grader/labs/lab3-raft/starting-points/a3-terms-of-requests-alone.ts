@@ -1,4 +1,4 @@
-/** Before step A3: a server adopts the term of a request, and looks at no term in a reply. */
+/** Before step A3: a server adopts newer terms from requests, but ignores the terms in replies. */
 import type { NodeId } from '#harness';
 import type { RequestVoteArgs, Term } from '../../../../labs/lab3-raft/types.ts';
 import { VotesInMemory } from './a4-votes-in-memory.ts';
@@ -6,7 +6,7 @@ import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class TermsOfRequestsAlone extends VotesInMemory {
   override observeReplyTerm(): void {
-    // That is step A3.
+    // Implemented in step A3.
   }
 
   protected override async requestVote(peer: NodeId, args: RequestVoteArgs): Promise<void> {

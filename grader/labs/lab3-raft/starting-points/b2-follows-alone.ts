@@ -1,4 +1,4 @@
-/** Before step B2: a follower takes what a leader sends, and no leader has anything to send. */
+/** Before step B2: followers accept entries, but leaders can't propose any. */
 import { todo } from '#harness';
 import { CommitsNothing } from './b3-commits-nothing.ts';
 import { startWithServer } from '../mutants/shared/start-with.ts';

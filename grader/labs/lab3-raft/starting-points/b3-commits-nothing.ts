@@ -1,10 +1,10 @@
-/** Before step B3: all logs become the leader's, and nothing is committed. */
+/** Before step B3: the leader's log is replicated, but nothing is committed. */
 import { BacksUpOneByOne } from './b4-backs-up-one-by-one.ts';
 import { startWithServer } from '../mutants/shared/start-with.ts';
 
 export class CommitsNothing extends BacksUpOneByOne {
   override commitTo(): void {
-    // That is step B3.
+    // Implemented in step B3.
   }
 }
 

@@ -1,4 +1,4 @@
-/** Before step B4: after a refusal, a leader tries the entry before. */
+/** Before step B4: the leader backs up by only one entry per rejection. */
 import type { AppendEntriesArgs, AppendEntriesReply } from '../../../../labs/lab3-raft/types.ts';
 import { OneLife } from './c1-one-life.ts';
 import { startWithServer } from '../mutants/shared/start-with.ts';

@@ -1,4 +1,4 @@
-/** Before step C1: the log is saved, and a new life does not look at it. */
+/** Before step C1: the log is saved, but not loaded after a restart. */
 import { emptyLog } from '../../../../solutions/lab3-raft/log.ts';
 import { WholeLog } from './d1-whole-log.ts';
 import { startWithServer } from '../mutants/shared/start-with.ts';

@@ -1,4 +1,4 @@
-/** Before step D1: the log grows for ever. */
+/** Before step D1: the log grows forever. */
 import { todo } from '#harness';
 import { TrimsAlone } from './d2-trims-alone.ts';
 import { startWithServer } from '../mutants/shared/start-with.ts';

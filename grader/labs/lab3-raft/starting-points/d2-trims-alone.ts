@@ -1,4 +1,4 @@
-/** Before step D2: a log is trimmed, and a follower that needs what is gone gets nothing. */
+/** Before step D2: logs are compacted, but a lagging follower can't install a snapshot. */
 import { todo } from '#harness';
 import { RestoresNothing } from './d3-restores-nothing.ts';
 import { startWithServer } from '../mutants/shared/start-with.ts';

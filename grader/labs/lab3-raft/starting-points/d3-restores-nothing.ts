@@ -1,4 +1,4 @@
-/** Before step D3: snapshots are taken and installed, and no new life gives one to its service. */
+/** Before step D3: snapshots are taken and installed, but not restored after a restart. */
 import type { NodeId } from '#harness';
 import type { RaftEnv, StateMachine } from '../../../../labs/lab3-raft/types.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';

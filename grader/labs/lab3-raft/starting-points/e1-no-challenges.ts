@@ -1,4 +1,4 @@
-/** Before step E1: the whole of Raft, and none of its challenges. */
+/** Before step E1: Parts A to D are finished, but none of the challenges. */
 import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';

@@ -1,4 +1,4 @@
-/** Before step E2: a server asks before it starts an election, and no leader hands over. */
+/** Before step E2: pre-vote works, but leadership transfer isn't implemented. */
 import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { NoReads } from './e3-no-reads.ts';

@@ -1,4 +1,4 @@
-/** Before step E3: pre-vote and transfer work, and nobody can read. */
+/** Before step E3: pre-vote and transfer work, but reads aren't implemented. */
 import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';

@@ -1,4 +1,4 @@
-/** Before step E4: pre-vote, transfer and reads work, and the servers are always the same. */
+/** Before step E4: pre-vote, transfer and reads work, but membership is fixed. */
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 

@@ -16,7 +16,7 @@ class Mutant extends LogReplica {
     return `${this.env.id} ${++this.count}`;
   }
 
-  /** It waits for a tag, at whatever index that comes. */
+  /** Matches a waiting request by its tag, regardless of the index. */
   protected override apply(index: Index, tagged: TaggedCommand): void {
     const [place, waiter] = [...this.waiting].find(([, { tag }]) => tag === tagged.tag) ?? [];
     if (place !== undefined) this.waiting.delete(place);

@@ -15,7 +15,7 @@ export const declaration = defineMutant({
   rule: 'fresh-answers',
 });
 
-/** Its handlers can ask its Raft whether it leads, which is no proof that it still does. */
+/** Lets handlers ask Raft whether this server is the leader. The answer may be stale. */
 export class ServerWithRaft extends KvServer {
   readonly #raft: Raft | undefined;
 

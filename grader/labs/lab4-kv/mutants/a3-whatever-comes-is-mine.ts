@@ -12,7 +12,7 @@ class Mutant extends LogReplica {
   protected override isMine(): boolean {
     return true;
   }
-  /** It is patient: only the log tells it. */
+  /** Keeps waiting until an entry is applied at the request's index. */
   protected override isAbandoned(): boolean {
     return false;
   }

@@ -9,7 +9,7 @@ export const declaration = defineMutant({
   rule: 'one-name-per-clerk',
 });
 
-/** By machine and life: its only session. */
+/** One session per machine, until it restarts. */
 const sessions = new WeakMap<ClerkEnv, Session>();
 
 class Mutant extends KvClerk {

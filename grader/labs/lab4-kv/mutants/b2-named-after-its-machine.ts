@@ -18,7 +18,7 @@ class Clerk extends KvClerk {
   }
 }
 
-/** Without registration, a client that nobody knows is new. */
+/** Clerks don't register, so an unknown client is treated as new. */
 class Sessions extends KvSessions {
   override findSession(state: KvData, { clientId }: Session) {
     const known = state.sessions.find((one) => one.clientId === clientId);

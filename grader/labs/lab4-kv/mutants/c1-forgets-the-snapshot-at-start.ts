@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends LogReplica {
-  /** A field that has no value yet while the constructor of LogReplica runs. */
+  /** Still undefined while LogReplica's constructor runs. */
   readonly isStarted = true;
   protected override restore(snapshot: Snapshot): void {
     if (this.isStarted) super.restore(snapshot);

@@ -4,7 +4,7 @@ import { valueAfter } from '../story/index.ts';
 import { runCommand, type Execute } from './commands.ts';
 import { RedisError, type Reply } from './protocol.ts';
 
-/** A store on one machine. `before` is told of each operation before it is executed. */
+/** Creates an in-memory store that calls `before` ahead of each operation. */
 function createStore(before: (operation: Operation, data: Map<Key, Value>) => void = () => {}) {
   const data = new Map<Key, Value>();
   const execute: Execute = async (operation) => {

@@ -1,4 +1,4 @@
-/** Things that are used by one task at a time. */
+/** A pool of resources, each of which is used by one task at a time. */
 export class Pool<T> {
   readonly #free: T[];
   readonly #waiting: ((item: T) => void)[] = [];
@@ -7,7 +7,7 @@ export class Pool<T> {
     this.#free = [...items];
   }
 
-  /** Waits until one is free. The one that was used last is taken first. */
+  /** Runs `task` as soon as an item is free, preferring the most recently used item. */
   async use<Result>(task: (item: T) => Promise<Result>): Promise<Result> {
     const item = this.#free.pop() ?? (await new Promise<T>((take) => this.#waiting.push(take)));
     try {

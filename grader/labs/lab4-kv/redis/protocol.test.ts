@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CommandReader, encodeReply, type Command } from './protocol.ts';
 
-/** Reads bytes that come in these pieces; what is refused ends the list. */
+/** Parses the chunks into commands. If parsing fails, the last element is the error. */
 function readAll(pieces: readonly Buffer[]): (Command | string)[] {
   const reader = new CommandReader();
   const found: (Command | string)[] = [];
@@ -28,7 +28,7 @@ const cuts = fc.array(fc.nat());
 test('commands are the same wherever the network cuts them', () => {
   fc.assert(
     fc.property(commands, cuts, (sent, at) => {
-      // A command has the form of a reply that is a list of texts.
+      // A command is encoded like a reply that is an array of strings.
       const text = Buffer.from(sent.map((one) => encodeReply(one)).join(''), 'latin1');
       expect(readAll(cut(text, at))).toEqual(sent);
     }),

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { RedisError } from './protocol.ts';
 import { serveRedis } from './server.ts';
 
-/** Answers each command with its words, some turns of the event loop later. */
+/** Starts a server that echoes each command asynchronously, and returns its port. */
 async function startServer(port = 0): Promise<number> {
   return new Promise((resolve) => {
     serveRedis(port, {
@@ -21,7 +21,7 @@ async function startServer(port = 0): Promise<number> {
   });
 }
 
-/** Sends this, closes its side, and reads all that comes. */
+/** Sends a string, half-closes the connection, and returns the whole response. */
 async function ask(port: number, sent: string): Promise<string> {
   const socket = net.connect(port, '127.0.0.1');
   socket.end(sent);

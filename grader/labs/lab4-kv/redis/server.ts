@@ -1,32 +1,32 @@
-/** Serves clients of Redis on a port of this machine. */
+/** A local TCP server for Redis clients. */
 import net from 'node:net';
 import { Connection } from './connection.ts';
 import { CommandReader, encodeReply, RedisError, type Command, type Reply } from './protocol.ts';
 
-/** Nobody but this machine can ask. */
+/** Accept local connections only. */
 const HOST = '127.0.0.1';
-/** A client that sends, and reads no replies, is let go when so many characters wait for it. */
+/** A client that doesn't read its replies is disconnected once this many bytes are buffered. */
 const MAX_WAITING = 1_000_000;
 
 export type RedisHost = {
-  /** Runs what belongs to one client. If it throws something, that is a bug. */
+  /** Runs the task that serves one client. An exception from the task is a bug. */
   readonly spawn: (name: string, task: () => Promise<void>) => void;
-  /** Does something that others can see. */
+  /** Performs an externally visible action, such as sending a reply. */
   readonly effect: (act: () => void) => void;
-  /** Throws a RedisError if the client has to be told of one. */
+  /** Executes a command. Throws a RedisError to send an error reply. */
   readonly answer: (command: Command) => Promise<Reply>;
   readonly onListening: (port: number) => void;
 };
 
-/** Its commands one after the other, until the client goes, or sends what is none. */
+/** Yields a client's commands until it disconnects or sends malformed input. */
 async function* readCommands(socket: net.Socket): AsyncGenerator<Command | RedisError> {
   const reader = new CommandReader();
   try {
-    // The socket stays open: there may be replies to send yet.
+    // Keep the socket open, because there may still be replies to send.
     for await (const chunk of socket.iterator({ destroyOnReturn: false }))
       yield* reader.read(chunk as Buffer);
   } catch (error) {
-    // A browser gets no reply. All other errors are of the connection, which has ended.
+    // An HTTP request gets no reply. Any other error means that the connection is gone.
     if (error instanceof RedisError) yield error;
   }
 }
@@ -46,7 +46,7 @@ async function serveClient(socket: net.Socket, host: RedisHost): Promise<void> {
   host.effect(() => socket.destroySoon());
 }
 
-/** Takes the port that is asked for; or, if another program has it, any that is free. */
+/** Listens on `port`, or on any free port if that one is taken. */
 export function serveRedis(port: number, host: RedisHost): void {
   const options = { allowHalfOpen: true, noDelay: true };
   const server = net.createServer(options, (socket) => {

@@ -1,4 +1,4 @@
-/** Before step A1: nothing is written. */
+/** Before step A1: nothing is implemented. */
 import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab4-kv/node.ts';
 import { parts } from '../../../../solutions/lab4-kv/index.ts';

@@ -1,4 +1,4 @@
-/** Before step A2: there are operations, and nobody proposes them. */
+/** Before step A2: the four operations work, but requests aren't proposed to Raft. */
 import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab4-kv/node.ts';
 import type { CreateReplica } from '../../../../labs/lab4-kv/types.ts';

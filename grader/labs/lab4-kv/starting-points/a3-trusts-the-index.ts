@@ -1,4 +1,4 @@
-/** Before step A3: whatever comes at an index answers the request that waits there. */
+/** Before step A3: a request gets the result of whichever command is applied at its index. */
 import { startWith } from '../../../../labs/lab4-kv/node.ts';
 import type { CreateReplica } from '../../../../labs/lab4-kv/types.ts';
 import { createServerOf } from '../../../../solutions/lab4-kv/server.ts';

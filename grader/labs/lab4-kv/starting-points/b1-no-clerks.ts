@@ -1,4 +1,4 @@
-/** Before step B1: every request is executed as often as it comes, and there are no clerks. */
+/** Before step B1: there are no clerks, and duplicate requests are executed again. */
 import { todo } from '#harness';
 import { startWith, type Parts } from '../../../../labs/lab4-kv/node.ts';
 import { partsWithoutSessions } from './b2-asks-again.ts';

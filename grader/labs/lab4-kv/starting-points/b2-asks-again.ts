@@ -1,4 +1,4 @@
-/** Before step B2: clerks ask again, and do not say that they do. */
+/** Before step B2: clerks retry, but requests have no client ID or sequence number. */
 import { startWith, type Parts } from '../../../../labs/lab4-kv/node.ts';
 import type { ClientRequestArgs } from '../../../../labs/lab4-kv/types.ts';
 import { partsWithCopies } from './b3-executes-copies.ts';

@@ -1,4 +1,4 @@
-/** Before step B3: clerks number their calls, and no server looks at the numbers. */
+/** Before step B3: clerks number their calls, but servers ignore the numbers. */
 import { startWith, type Parts } from '../../../../labs/lab4-kv/node.ts';
 import { createServerOf } from '../../../../solutions/lab4-kv/server.ts';
 import { createKv } from '../../../../solutions/lab4-kv/sessions.ts';

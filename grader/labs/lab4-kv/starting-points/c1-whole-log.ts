@@ -1,4 +1,4 @@
-/** Before step C1: nobody takes a snapshot. */
+/** Before step C1: servers never take snapshots. */
 import { startWith, type Parts } from '../../../../labs/lab4-kv/node.ts';
 import type { CreateReplica } from '../../../../labs/lab4-kv/types.ts';
 import { LogReplica } from '../../../../solutions/lab4-kv/replica.ts';

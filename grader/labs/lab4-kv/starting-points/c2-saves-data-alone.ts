@@ -1,4 +1,4 @@
-/** Before step C2: a snapshot holds the data, and no session. */
+/** Before step C2: snapshots include the data, but not the sessions. */
 import type { Plain } from '#harness';
 import { startWith } from '../../../../labs/lab4-kv/node.ts';
 import { KvServer } from '../../../../solutions/lab4-kv/server.ts';

@@ -1,4 +1,4 @@
-/** Before step C3: clerks make up their names, and every session is kept for ever. */
+/** Before step C3: clerks choose their own IDs, and sessions never expire. */
 import { startWith, type Parts } from '../../../../labs/lab4-kv/node.ts';
 import type { Session } from '../../../../labs/lab4-kv/types.ts';
 import { KvClerk } from '../../../../solutions/lab4-kv/kv-clerk.ts';

@@ -1,4 +1,4 @@
-/** Before step D1: the whole store, with its reads in the log. */
+/** Before step D1: the store is complete, but reads go through the log. */
 import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab4-kv/node.ts';
 import { createClerk } from '../../../../solutions/lab4-kv/kv-clerk.ts';

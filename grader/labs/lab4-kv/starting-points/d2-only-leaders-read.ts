@@ -1,4 +1,4 @@
-/** Before step D2: reads write nothing, and only the leader answers them. */
+/** Before step D2: reads bypass the log, but only the leader answers them. */
 import type { Index } from '#lab3';
 import { startWith } from '../../../../labs/lab4-kv/node.ts';
 import { createClerk } from '../../../../solutions/lab4-kv/kv-clerk.ts';

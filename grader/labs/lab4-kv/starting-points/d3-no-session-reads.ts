@@ -1,4 +1,4 @@
-/** Before step D3: every server answers reads, and a session read is a read like others. */
+/** Before step D3: every server answers reads, but session reads get no special handling. */
 import { startWith } from '../../../../labs/lab4-kv/node.ts';
 import { createClerk } from '../../../../solutions/lab4-kv/kv-clerk.ts';
 import { parts } from '../../../../solutions/lab4-kv/index.ts';

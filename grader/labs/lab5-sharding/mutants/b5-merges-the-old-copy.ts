@@ -11,7 +11,7 @@ export const declaration = defineMutant({
   rule: 'no-lost-update',
 });
 
-/** How the reference keeps a store with its sessions. */
+/** The part of the solution's shard state that holds the key-value pairs. */
 type State = { readonly data: object };
 
 class Mutant extends ShardGroup {

@@ -1,4 +1,4 @@
-/** Before step C2: a controller takes the steps of its own configurations, and of no others. */
+/** Before step C2: a controller moves shards only for configurations that it created. */
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import type { Change, Changed, CreateController } from '../../../../labs/lab5-sharding/types.ts';
 import { movesOf, nextConfig } from '../../../../solutions/lab5-sharding/balance.ts';

@@ -1,4 +1,4 @@
-/** Before step D3: the decision stands in the directory, and only its clerk looks there. */
+/** Before step D3: decisions are recorded in the directory, but other clerks never check them. */
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import type { CreateGroup, CreateTransactionClerk } from '../../../../labs/lab5-sharding/types.ts';
 import { LockingStore } from '../../../../solutions/lab5-sharding/locks.ts';
@@ -9,7 +9,7 @@ export class PatientClerk extends TransactionalClerk {
   protected override async respectLock(): Promise<void> {}
 }
 
-/** It believes that a request to lock keys always comes in time. */
+/** Assumes that a prepare request never arrives after its transaction has ended. */
 class ForgetfulStore extends LockingStore {
   protected override isOver(): boolean {
     return false;

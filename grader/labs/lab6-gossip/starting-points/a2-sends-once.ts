@@ -1,4 +1,4 @@
-/** Before A2: a replica tells the others of each add, once. */
+/** Before A2: a replica broadcasts each write once, and never resends it. */
 import { DirectReplica } from '../mutants/shared/direct-replica.ts';
 import { startWithReplica } from '../mutants/shared/start-with.ts';
 

@@ -1,4 +1,4 @@
-/** Before D2: each write travels alone, from its origin to all others. */
+/** Before D2: each write is sent directly to all other replicas, without batching. */
 import { DirectReplica } from '../mutants/shared/direct-replica.ts';
 import { startWithReplica } from '../mutants/shared/start-with.ts';
 

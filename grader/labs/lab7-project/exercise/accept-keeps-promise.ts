@@ -1,4 +1,4 @@
-/** The mistake of the assignment's exercise: accepting a ballot does not raise the promise. */
+/** The bug for the assignment's exercise: accepting a ballot does not raise the promise. */
 import type { Key } from '../../../../labs/lab7-project/types.ts';
 import { Paxos, type Proposal } from '../../../../solutions/lab7-project/consensus.ts';
 import { startWithPaxos } from '../mutants/shared/start-with.ts';

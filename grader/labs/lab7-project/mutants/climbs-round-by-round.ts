@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Paxos {
-  /** Like many programs, it remembers no decision, so each call raises the ballot. */
+  /** Like many programs, it doesn't cache decisions, so each call raises the ballot. */
   override propose(key: Key, own: Text): Promise<Text> {
     this.decided.delete(key);
     return super.propose(key, own);

@@ -21,7 +21,7 @@ class Machine extends StateMachine {
 }
 
 class Mutant extends MultiPaxos {
-  /** The leader leaves repeated commands to the state machine. */
+  /** The leader leaves duplicate detection to the state machine. */
   protected override serve(command: Command) {
     this.findLeadership()?.taken.clear();
     return super.serve(command);

@@ -1,4 +1,4 @@
-/** Before A2: the faults of this step are not claimed. */
+/** Before A2: the register claims to survive no faults. */
 import { claimLess } from '../mutants/shared/claim-less.ts';
 
 export const start = claimLess('register', []);

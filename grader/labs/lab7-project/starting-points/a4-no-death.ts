@@ -1,4 +1,4 @@
-/** Before A4: the faults of this step are not claimed. */
+/** Before A4: the register doesn't claim `death` yet. */
 import { claimLess } from '../mutants/shared/claim-less.ts';
 
 export const start = claimLess('register', ['loss', 'failover']);

@@ -1,4 +1,4 @@
-/** Before A7: the faults of this step are not claimed. */
+/** Before A7: the register doesn't claim `clock` yet. */
 import { claimLess } from '../mutants/shared/claim-less.ts';
 
 export const start = claimLess('register', ['loss', 'failover', 'death', 'partition', 'restart']);

@@ -1,4 +1,4 @@
-/** Before B2: the faults of this step are not claimed. */
+/** Before B2: consensus claims to survive no faults. */
 import { claimLess } from '../mutants/shared/claim-less.ts';
 
 export const start = claimLess('consensus', []);

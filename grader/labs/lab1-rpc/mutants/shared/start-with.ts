@@ -1,4 +1,4 @@
-/** Starts the solution with a class of a mutant in the place of its own. */
+/** Helpers that start the solution with one of its classes replaced by a mutant's. */
 import { startWith, type Start } from '../../../../../labs/lab1-rpc/node.ts';
 import type { RpcClient } from '../../../../../solutions/lab1-rpc/client.ts';
 import type { DurableRpcClient } from '../../../../../solutions/lab1-rpc/durable-client.ts';

@@ -1,4 +1,4 @@
-/** Starts the solution with a class of a mutant in the place of its own. */
+/** Helpers that start the solution with one of its classes replaced by a mutant's. */
 import { startWith, type Start } from '../../../../../labs/lab2-mapreduce/node.ts';
 import type { Coordinator } from '../../../../../solutions/lab2-mapreduce/coordinator.ts';
 import { parts } from '../../../../../solutions/lab2-mapreduce/index.ts';

@@ -15,7 +15,7 @@ class SlowCoordinator extends Coordinator {
     }
   }
 
-  /** The order of tasks is free, so the last one goes first. */
+  /** Tasks may run in any order, so this picks the last one first. */
   protected override chooseTask(worker: NodeId): Task | undefined {
     const tasks = this.mayReduce() ? this.reduces : this.maps;
     const waiting = tasks.findLast((task) => !task.completedBy && task.attempts.size === 0);

@@ -5,7 +5,7 @@ import {
 } from '../../../../../solutions/lab3-raft/challenges.ts';
 import type { Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
 
-/** Starts the solution of steps E1 to E3, whose leaders lead as a mutant does. */
+/** Starts the solution to steps E1 to E3 with a mutant's leadership class. */
 export function startWithLeadership(OwnLeadership: typeof TransferableLeadership): Start {
   class Server extends ChallengeServer {
     protected override becomeLeader(): Leadership {

@@ -3,7 +3,7 @@ import { startWith, type Start } from '../../../../../labs/lab3-raft/node.ts';
 import type { RaftEnv, RaftProtocol } from '../../../../../labs/lab3-raft/types.ts';
 import { createRaft } from '../../../../../solutions/lab3-raft/raft.ts';
 
-/** Starts the solution, whose calls of one method give up after so many ms. */
+/** Starts the solution with a different timeout for one RPC method. */
 export function startWithTimeout(method: keyof RaftProtocol, timeout: Millis): Start {
   const limitCalls = (env: RaftEnv): RaftEnv => ({
     ...env,

@@ -1,4 +1,4 @@
-/** Starts the solution of Parts A to D with a class, or some decisions, of a mutant. */
+/** Helpers that start the solution to Parts A to D with a mutant's class or decisions. */
 import { startWith, type Start } from '../../../../../labs/lab3-raft/node.ts';
 import type { Decisions } from '../../../../../solutions/lab3-raft/raft-decisions.ts';
 import type { Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';

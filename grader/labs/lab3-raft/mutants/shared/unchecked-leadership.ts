@@ -6,7 +6,7 @@ import {
 import { Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
 import { entriesFrom, termAt } from '../../../../../solutions/lab3-raft/log.ts';
 
-/** Without the solution's assertion, a wrong nextIndex gets into a message for rules to find. */
+/** Omits the solution's assertion, so a wrong nextIndex reaches the wire, where rules see it. */
 export class UncheckedLeadership extends Leadership {
   protected override appendEntriesArgs(nextIndex: Index): AppendEntriesArgs {
     const { env, log, commitIndex } = this.server;

@@ -2,14 +2,14 @@ import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from '../../mutants/shared/start-with.ts';
 
 /**
- * A candidate votes for itself in memory. It saves that, and asks for votes, 2 ms later; until then
- * it refuses other candidates of its term, and nobody can know why.
+ * A candidate votes for itself in memory, and waits 2 ms before saving that and requesting votes.
+ * Meanwhile it rejects other candidates in its term, for no externally visible reason.
  */
 class Variant extends RaftServer {
   #undecided = 0;
 
   protected override persist(...more: Parameters<RaftServer['persist']>): void {
-    // A snapshot cannot wait: the next save has the trimmed log, but not the snapshot.
+    // Don't defer a snapshot: the next save would include the trimmed log but not the snapshot.
     if (this.currentTerm !== this.#undecided || more[0] !== undefined) super.persist(...more);
   }
 
@@ -32,7 +32,7 @@ class Variant extends RaftServer {
     });
   }
 
-  /** A leader of this very term: from here on everything is saved as it should be. */
+  /** Resumes normal saving if a leader appears in the term that hasn't been saved yet. */
   protected override acceptsLeader(term: number): boolean {
     if (term === this.#undecided) this.#undecided = 0;
     return super.acceptsLeader(term);

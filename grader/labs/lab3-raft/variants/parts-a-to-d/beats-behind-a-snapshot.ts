@@ -3,10 +3,10 @@ import type { InstallSnapshotArgs } from '../../../../../labs/lab3-raft/types.ts
 import { Leadership, type Follower } from '../../../../../solutions/lab3-raft/leadership.ts';
 import { startWithLeader } from '../../mutants/shared/start-with.ts';
 
-/** How long it waits for a snapshot's answer before it sends the snapshot again. */
+/** Milliseconds to wait for a reply before resending a snapshot. */
 const PATIENCE = 400;
 
-/** While a snapshot is under way it is not sent again; heartbeats ask at the edge of the log. */
+/** While a snapshot is in flight, sends heartbeats at its last index instead of resending it. */
 class Beating extends Leadership {
   readonly #given = new Map<NodeId, number>();
 

@@ -37,7 +37,7 @@ class EagerLeadership extends MembershipLeadership {
     for (const peer of this.followers.keys()) this.#push(peer, lastIndex(this.server.log) + 1);
   }
 
-  /** Doesn't wait for earlier requests, and so ignores a refusal: it may have overtaken them. */
+  /** Pipelines a request. Ignores a rejection, since the request may have overtaken others. */
   #push(peer: NodeId, from: Index): void {
     const { env } = this.server;
     const args = this.appendEntriesArgs(from);

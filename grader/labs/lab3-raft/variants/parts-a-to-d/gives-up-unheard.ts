@@ -8,7 +8,7 @@ import { Leadership, type LeaderContext } from '../../../../../solutions/lab3-ra
 import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from '../../mutants/shared/start-with.ts';
 
-/** A leader that no majority answered for an election timeout steps down (dissertation §6.2). */
+/** A leader steps down after an election timeout without a majority (dissertation §6.2). */
 class CheckedLeadership extends Leadership {
   readonly #giveUp: () => void;
   #replyTimes: Millis[] = [];
@@ -22,7 +22,7 @@ class CheckedLeadership extends Leadership {
 
   protected override isStillLeading(term: Term): boolean {
     const { env, peers } = this.server;
-    // The last answers, as many as a majority has others: whose they are is close enough.
+    // Approximate a majority by counting the latest replies, regardless of who sent them.
     const enough = Math.floor((peers.length + 1) / 2);
     this.#replyTimes = [...this.#replyTimes, env.now()].slice(-enough);
     if (this.#replyTimes.length === enough) this.#since = this.#replyTimes[0] ?? 0;

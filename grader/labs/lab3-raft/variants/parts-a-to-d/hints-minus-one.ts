@@ -5,7 +5,7 @@ import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
 
 const NONE = -1;
 
-/** As many programs in Go do: both fields are always there, and -1 stands for "none". */
+/** Like many Go implementations, always sends both hint fields, with -1 meaning "none". */
 const explicit: typeof raftDecisions = {
   ...raftDecisions,
   conflictHint(log, prevLogIndex) {

@@ -4,8 +4,8 @@ import { lastIndex, termAt } from '../../../../../solutions/lab3-raft/log.ts';
 import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
 
 /**
- * Figure 2 to the letter: a trimmed log does not contain the predecessor, so it refuses. But its
- * hint says where the log begins, and the leader goes on from there, forwards too.
+ * Follows Figure 2 to the letter: a follower rejects a request whose previous entry was compacted.
+ * Its hint says where its log begins, and the leader resumes there, even if that moves it forward.
  */
 const literal: typeof raftDecisions = {
   ...raftDecisions,

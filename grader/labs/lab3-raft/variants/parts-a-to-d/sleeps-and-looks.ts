@@ -3,8 +3,8 @@ import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from '../../mutants/shared/start-with.ts';
 
 /**
- * It has no deadline: it sleeps for a whole timeout, which is a multiple of 50 ms, and then checks
- * whether anything has reset the timer meanwhile. So it may wait for twice as long.
+ * Instead of tracking a deadline, sleeps for a whole timeout (a multiple of 50 ms) and then checks
+ * whether the timer was reset meanwhile. An election may therefore take twice as long to start.
  */
 class Variant extends RaftServer {
   #wasReset = false;

@@ -5,8 +5,8 @@ import { ChallengeServer } from '../../../../../solutions/lab3-raft/challenges.t
 import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
 
 /**
- * A granted pre-vote carries the term that was asked for. A server asks again while it waits, takes
- * its time to reply, and saves a term from a refusal only with its next promise.
+ * A granted pre-vote carries the requested term. A server retries unanswered pre-votes, delays its
+ * replies, and doesn't immediately save a term that it learns from a rejection.
  */
 class Variant extends ChallengeServer {
   override start(): this {

@@ -1,7 +1,7 @@
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { ChallengeServer } from '../../../../../solutions/lab3-raft/challenges.ts';
 
-/** As etcd does: a server that asks about the next term no longer counts votes of this one. */
+/** As in etcd, a candidate that starts a new pre-vote stops counting votes for its current term. */
 class Variant extends ChallengeServer {
   protected override startElection(): void {
     this.votes = undefined;

@@ -8,8 +8,8 @@ import {
 import type { Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
 
 /**
- * A leader sends TimeoutNow once, after the next reply of its successor. A second request replaces
- * the first, and a leader gives up as soon as TimeoutNow has had no reply for 120 ms.
+ * The leader sends TimeoutNow once, after its successor's next reply, and abandons the transfer if
+ * that goes unanswered for 120 ms. A second transfer request replaces the first.
  */
 class Impatient extends TransferableLeadership {
   #transfers = 0;

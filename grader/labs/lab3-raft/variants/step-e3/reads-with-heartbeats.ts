@@ -11,9 +11,9 @@ import {
 } from '../../../../../solutions/lab3-raft/challenges.ts';
 import type { Leadership, Follower } from '../../../../../solutions/lab3-raft/leadership.ts';
 
-/** A read sends nothing: it waits for replies to the heartbeats that leave after it has begun. */
+/** A read sends no messages of its own. It waits for replies to later heartbeats. */
 class Waiting extends TransferableLeadership {
-  /** For each request, and for each follower's newest answered one: how many reads came before. */
+  /** How many reads preceded each request, and each follower's newest answered request. */
   readonly #sentAfter = new WeakMap<AppendEntriesArgs, number>();
   readonly #answered = new Map<Follower, number>();
   #reads = 0;

@@ -1,4 +1,4 @@
-/** What is committed is applied by another task, a little later. */
+/** A background task applies committed entries after a short delay. */
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
 import { MembershipServer } from '../../../../../solutions/lab3-raft/membership.ts';

@@ -1,4 +1,4 @@
-/** What is proposed is in memory at once, and on the disk a little later. */
+/** A proposal is appended in memory immediately, and saved after a short delay. */
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import type { Command, Proposed } from '../../../../../labs/lab3-raft/types.ts';
 import { append, lastIndex } from '../../../../../solutions/lab3-raft/log.ts';

@@ -1,4 +1,4 @@
-/** A leader sends to all servers that there are: those outside learn, and do not count. */
+/** The leader replicates to every server. Non-members are learners and don't count in quorums. */
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import type { Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
 import {

@@ -1,11 +1,11 @@
-/** A leader that has left goes on for a while, so that its followers hear of it. */
+/** A removed leader keeps leading briefly, so that followers learn that the change committed. */
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { MembershipServer } from '../../../../../solutions/lab3-raft/membership.ts';
 
 class Variant extends MembershipServer {
   protected override stepDown(): void {
     const { leadership } = this;
-    // A newer term ends the farewell at once.
+    // Step down immediately on a newer term.
     if (leadership?.term !== this.currentTerm || !this.hasLeft) return super.stepDown();
     this.env.spawn('farewell', async () => {
       await this.env.sleep(150);

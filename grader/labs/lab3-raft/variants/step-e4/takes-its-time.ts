@@ -1,4 +1,4 @@
-/** A leader makes a change that may be made when it has been asked for 300 ms. */
+/** The leader accepts a valid membership change only 300 ms after it was first requested. */
 import type { NodeId } from '#harness';
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { MembershipServer } from '../../../../../solutions/lab3-raft/membership.ts';

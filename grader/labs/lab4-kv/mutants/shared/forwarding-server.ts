@@ -1,4 +1,4 @@
-/** A server that does not lead asks the others, one after the other. */
+/** A server that isn't the leader forwards each request to the other servers in turn. */
 import type { NodeId } from '#harness';
 import type { CreateRaft } from '#lab3';
 import type {
@@ -8,7 +8,7 @@ import type {
 } from '../../../../../labs/lab4-kv/types.ts';
 import { KvServer } from '../../../../../solutions/lab4-kv/server.ts';
 
-/** A field of its own: a server has sent this request. */
+/** An extra field that marks a request as forwarded. */
 type PassedOn = { readonly isPassedOn?: true };
 
 export class ForwardingServer extends KvServer {
@@ -31,10 +31,10 @@ export class ForwardingServer extends KvServer {
     if (reply.status !== 'not-leader' || request.isPassedOn) return reply;
     for (const server of this.others) {
       const passed = await this.passOn(server, request);
-      // A server that is silent may have executed it, so nobody else is asked.
+      // A server that didn't reply may have executed the request, so don't try any others.
       if (passed?.status !== 'not-leader') return passed ?? { status: 'unknown' };
     }
-    // Not `not-leader`: a second copy of what was passed on may still be on its way.
+    // `not-leader` would be wrong: a duplicate of a forwarded request may still be in flight.
     return { status: 'unknown' };
   }
 

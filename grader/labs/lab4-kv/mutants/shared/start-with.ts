@@ -1,4 +1,4 @@
-/** Starts the solution with a class of a mutant in the place of its own. */
+/** Helpers that start the solution with one of its classes replaced by a mutant's. */
 import { startWith, type Start } from '../../../../../labs/lab4-kv/node.ts';
 import type { KvClerk } from '../../../../../solutions/lab4-kv/clerk.ts';
 import { parts } from '../../../../../solutions/lab4-kv/index.ts';
@@ -15,7 +15,7 @@ export const startWithServer = (Server: typeof KvServer): Start =>
 export const startWithReadIndexServer = (Server: typeof KvServer): Start =>
   startWith({ ...parts, createReadIndexServer: (...args) => new Server(...args).start() });
 
-/** A server is made of a replica and of what the replica applies commands to. */
+/** Replaces one half of the server: its replica or its state machine. */
 const startWithHalf = (half: Partial<typeof parts>): Start =>
   startWith({ ...parts, ...half, createServer: createServerOf({ ...parts, ...half }) });
 

@@ -1,4 +1,4 @@
-/** If another command has come out at its index, a request is lost: nobody can commit it now. */
+/** Rejects a request once a different command is applied at its index, since it can't commit. */
 import type { Index } from '#lab3';
 import { LogReplica, type TaggedCommand } from '../../../../../solutions/lab4-kv/replica.ts';
 import { startWithReplica } from '../../mutants/shared/start-with.ts';

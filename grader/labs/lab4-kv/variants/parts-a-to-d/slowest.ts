@@ -29,7 +29,7 @@ class SlowReplica extends LogReplica {
     return all.status === 'applied' ? { ...all, result: (all.result as Plain[])[i] ?? null } : all;
   }
 
-  /** Only most calls have to be fast, so a new leader takes its time, except over a no-op. */
+  /** Not every call has to be fast, so a new leader delays its first batch, unless it's a no-op. */
   async submitLater(commands: Plain[], first: Plain): Promise<Lab.Submitted> {
     const { term } = this.raft.status();
     await this.env.sleep(term > this.lastLedTerm && first !== 'empty' ? 1200 : 85);

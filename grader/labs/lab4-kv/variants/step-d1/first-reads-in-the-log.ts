@@ -4,7 +4,7 @@ import type { ClientRequestArgs, ClientRequestReply } from '../../../../../labs/
 import { ReadIndexServer } from '../../../../../solutions/lab4-kv/reads.ts';
 import { startWithReadIndexServer } from '../../mutants/shared/start-with.ts';
 
-/** While a new leader cannot tell an index, it puts the reads themselves into the log. */
+/** Reads go through the log until a new leader can provide a read index. */
 class Variant extends ReadIndexServer {
   protected override async onClientRequest(
     request: ClientRequestArgs,

@@ -5,7 +5,7 @@ import { startWithReadIndexServer } from '../../mutants/shared/start-with.ts';
 
 type PassedOn = { readonly isPassedOn?: boolean };
 
-/** A server that does not lead has the leader answer the read, and passes the answer on. */
+/** A follower forwards reads to the leader and relays the reply. */
 class Variant extends ReadIndexServer {
   protected override async onClientRequest(
     request: ClientRequestArgs & PassedOn,

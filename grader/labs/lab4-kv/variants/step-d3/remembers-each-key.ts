@@ -8,7 +8,7 @@ import type {
 import { SessionClerk } from '../../../../../solutions/lab4-kv/reads.ts';
 import { startWithClerk } from '../../mutants/shared/start-with.ts';
 
-/** A clerk remembers for each key how much it has seen, so one key may be older than another. */
+/** The clerk tracks the last index it saw per key, so one key may be staler than another. */
 class Variant extends SessionClerk {
   readonly seenOf = new Map<string, Index>();
 

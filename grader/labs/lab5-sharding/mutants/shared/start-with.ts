@@ -1,4 +1,4 @@
-/** Starts the solution with a class, or a few decisions, of a mutant in the place of its own. */
+/** Helpers that start the solution with a class or some decisions replaced by a mutant's. */
 import { startWith, type Start } from '../../../../../labs/lab5-sharding/node.ts';
 import type { RoutedClerk } from '../../../../../solutions/lab5-sharding/clerk.ts';
 import { Configs } from '../../../../../solutions/lab5-sharding/configs.ts';
@@ -12,7 +12,7 @@ import {
   type TransactionalClerk,
 } from '../../../../../solutions/lab5-sharding/transactions.ts';
 
-// ---- The configurations and who carries them out ----
+// ---- Configurations and controllers ----
 
 export const startWithConfigs = (OwnConfigs: typeof Configs): Start =>
   startWith({

@@ -1,11 +1,11 @@
-/** A transaction ends as soon as its decision stands. The groups are told afterwards. */
+/** A transaction returns as soon as its decision is recorded. The groups are notified later. */
 import { startWith } from '../../../../../labs/lab5-sharding/node.ts';
 import type { CreateTransactionClerk } from '../../../../../labs/lab5-sharding/types.ts';
 import { parts } from '../../../../../solutions/lab5-sharding/index.ts';
 import { TransactionalClerk } from '../../../../../solutions/lab5-sharding/transactions.ts';
 
 class Variant extends TransactionalClerk {
-  /** Tells, one after the other. Its own clerk, so that nothing happens there at the same time. */
+  /** A separate clerk sends the notifications in order, so they can't overlap this one's calls. */
   protected teller: TransactionalClerk | undefined;
   protected telling: Promise<void> = Promise.resolve();
 

@@ -1,4 +1,4 @@
-/** It never waits while it holds a lock: it aborts, and tries again. So the order is free. */
+/** Aborts and retries instead of waiting for a lock, so it can lock shards in any order. */
 import type { Millis } from '#harness';
 import {
   shardOf,
@@ -10,7 +10,7 @@ import { TransactionalClerk } from '../../../../../solutions/lab5-sharding/trans
 import { startWithTransactionClerk } from '../../mutants/shared/start-with.ts';
 
 class Variant extends TransactionalClerk {
-  /** Each attempt may meet another lock first: that must not make a dead lock look new. */
+  /** When each lock was first seen, so that retries don't make an abandoned lock look new. */
   readonly #firstMetAt = new Map<TransactionId, Millis>();
 
   protected override respectLock(id: TransactionId, shard: Shard, deadline: Millis): Promise<void> {

@@ -6,14 +6,14 @@ import {
 } from '../../../../../solutions/lab6-gossip/merge.ts';
 import { DirectReplica } from './direct-replica.ts';
 
-/** Waits for the earlier writes of the same replica, but not for other causes. */
+/** Waits for earlier writes from the same replica, but not for other causal dependencies. */
 export class PerWriterReplica extends DirectReplica {
   protected override isReady({ origin, number }: Write): boolean {
     return number === this.countOf(origin) + 1;
   }
 }
 
-/** Remembers what is ended, so a write may arrive after the one that ends it. */
+/** Keeps tombstones, so that a write may arrive after the one that supersedes it. */
 export class TombstoneCopy extends Copy {
   readonly #ended = new Set<WriteId>();
 

@@ -1,4 +1,4 @@
-/** Starts the solution with classes of a mutant in the place of its own. */
+/** Helpers that start the solution with some of its classes replaced by a mutant's. */
 import type { Start } from '../../../../../labs/lab6-gossip/types.ts';
 import { GossipReplica } from '../../../../../solutions/lab6-gossip/gossip.ts';
 import { Copy } from '../../../../../solutions/lab6-gossip/merge.ts';

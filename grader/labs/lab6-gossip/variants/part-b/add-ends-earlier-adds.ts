@@ -1,4 +1,4 @@
-/** An add takes the place of the adds of its item that its replica has, as in a dotted set. */
+/** An add supersedes the replica's earlier adds of the same item, as in a dotted set. */
 import type { Change } from '../../../../../labs/lab6-gossip/types.ts';
 import { Copy, type Write } from '../../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from '../../mutants/shared/start-with.ts';

@@ -1,4 +1,4 @@
-/** Before part C, a write may arrive before the one that it ends. */
+/** Until part C, a write may be applied before the one that it supersedes. */
 import { PerWriterReplica, TombstoneCopy } from '../../mutants/shared/per-writer-order.ts';
 import { startWithReplica } from '../../mutants/shared/start-with.ts';
 

@@ -1,7 +1,7 @@
 import type { Protocol } from '#harness';
 import { Quorum } from '../../../../../solutions/lab7-project/quorum.ts';
 
-/** Many programs ask their own server as they ask the others. Then it saves nothing first. */
+/** Like many programs, calls its own server over RPC, so nothing is saved before it sends. */
 export class AsksItselfRemotely<P extends Protocol<P>> extends Quorum<P> {
   protected override askFirst(): void {}
 }

@@ -4,7 +4,7 @@ import { start as startSolution } from '../../../../../solutions/lab7-project/in
 
 const PARTS: Readonly<Record<Workload, string>> = { register: 'A', consensus: 'B', store: 'C' };
 
-/** The solution up to a part, which claims only these faults; without a claim, it is unwritten. */
+/** The solution up to `current`, which claims only `survives`, or is a stub if that is omitted. */
 export const claimLess =
   (current: Workload, survives?: readonly Fault[]): Start =>
   (env, config) => {

@@ -1,4 +1,4 @@
-/** Starts the solution with a class of a mutant in the place of its own. */
+/** Helpers that start the solution with some of its classes replaced by a mutant's. */
 import type { NodeId } from '#harness';
 import type { AnyEnv, Start, Workload } from '../../../../../labs/lab7-project/types.ts';
 import { Paxos } from '../../../../../solutions/lab7-project/consensus.ts';

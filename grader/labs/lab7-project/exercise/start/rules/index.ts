@@ -1,10 +1,10 @@
-/** An example of a rule about saves. Turn it into a sentence that is true of your protocol. */
+/** An example rule that checks saves. Replace it with an invariant of your protocol. */
 import type { Plain } from '#harness';
 import type { Monitor, MonitorContext, RuleBook } from '#kit/suite';
 
 const ID = 'keeps-cells';
 
-/** Is called once for each run. `observe` then sees each event of each server. */
+/** Called once per run. `observe` then receives every event from every server. */
 function watchSaves({ report }: MonitorContext): Monitor {
   const lastSaved = new Map<string, Plain>();
   return {

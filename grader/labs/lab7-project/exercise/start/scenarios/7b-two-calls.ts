@@ -1,4 +1,4 @@
-/** A story of your own. The smaller it is, the shorter is the run that breaks a rule. */
+/** A custom scenario. Keep it small, so that a failing run is short and easy to read. */
 import { defineScenario } from '#kit/lab7';
 
 export default defineScenario({
