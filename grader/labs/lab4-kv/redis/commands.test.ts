@@ -25,7 +25,7 @@ function createStore(before: (operation: Operation, data: Map<Key, Value>) => vo
 
 const OK = { status: 'OK' };
 
-test('commands do what they do in Redis', async () => {
+test('commands behave as they do in Redis', async () => {
   const run = createStore();
   expect(await run('get', 'x')).toBe(null);
   expect(await run('SET', 'x', 'a')).toEqual(OK);
@@ -39,7 +39,7 @@ test('commands do what they do in Redis', async () => {
   expect(await run('GET', 'x')).toBe('2');
 });
 
-test('INCR tries again if somebody else writes between its two operations', async () => {
+test('INCR retries if another client writes between its two operations', async () => {
   let others = 3;
   const run = createStore(({ op, key }, data) => {
     if (op === 'cas' && others-- > 0) data.set(key, String(Number(data.get(key)) + 10));
@@ -48,7 +48,7 @@ test('INCR tries again if somebody else writes between its two operations', asyn
   expect(await run('GET', 'x')).toBe('31');
 });
 
-test('appends that come together stay within the limit of a value', async () => {
+test('concurrent appends respect the value size limit', async () => {
   const run = createStore();
   await Promise.all(Array.from({ length: 7 }, () => run('APPEND', 'x', 'v'.repeat(250))));
   expect(await run('STRLEN', 'x')).toBe(1000);
@@ -72,7 +72,7 @@ test.each([
     ['constructor'],
     expect.stringContaining("ERR unknown command 'constructor'. Supported commands: GET"),
   ],
-])('%j is refused: %s', async (command, error) => {
+])('%j is rejected: %s', async (command, error) => {
   const run = createStore();
   await run('SET', 'text', '1x');
   await run('SET', 'large', String(2n ** 63n - 1n));

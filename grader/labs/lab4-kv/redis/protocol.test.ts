@@ -25,7 +25,7 @@ const bytes = fc.string({ unit: 'binary-ascii' });
 const commands = fc.array(fc.array(bytes, { minLength: 1 }), { minLength: 1 });
 const cuts = fc.array(fc.nat());
 
-test('commands are the same wherever the network cuts them', () => {
+test('commands parse the same however the stream is chunked', () => {
   fc.assert(
     fc.property(commands, cuts, (sent, at) => {
       // A command is encoded like a reply that is an array of strings.
@@ -35,7 +35,7 @@ test('commands are the same wherever the network cuts them', () => {
   );
 });
 
-test('any bytes are read the same wherever they are cut, and end with a refusal at worst', () => {
+test('arbitrary bytes parse the same in any chunking, and cause only protocol errors', () => {
   const pieces = fc.constantFrom('*', '$', '1', '2', '-1', '\r\n', '\n', '"', ' ', 'a', '\0');
   fc.assert(
     fc.property(fc.array(pieces, { maxLength: 40 }), cuts, (sent, at) => {
@@ -47,7 +47,7 @@ test('any bytes are read the same wherever they are cut, and end with a refusal 
   );
 });
 
-test('a person may type words', () => {
+test('inline commands are parsed', () => {
   expect(
     readAll([Buffer.from('SET greeting "hello world"\r\n\r\n  get greeting \nSET x ""\n')]),
   ).toEqual([
@@ -58,13 +58,13 @@ test('a person may type words', () => {
 });
 
 test.each([
-  ['a length that is none', '*1\r\n$x\r\n'],
-  ['a length below 0', '*1\r\n$-1\r\n'],
-  ['a text that is longer than its length', '*1\r\n$1\r\nabc\r\n'],
-  ['more than anybody can mean', '*1\r\n$9999999\r\n'],
-  ['a quote without end', `SET x 'a\r\n`],
-  ['a line without end', 'x'.repeat(1_000_001)],
-])('%s is refused, after the commands before it', (_, wrong) => {
+  ['a non-numeric length', '*1\r\n$x\r\n'],
+  ['a negative length', '*1\r\n$-1\r\n'],
+  ['a string longer than its declared length', '*1\r\n$1\r\nabc\r\n'],
+  ['an excessive length', '*1\r\n$9999999\r\n'],
+  ['an unterminated quote', `SET x 'a\r\n`],
+  ['an overlong line', 'x'.repeat(1_000_001)],
+])('%s is rejected, but earlier commands are still parsed', (_, wrong) => {
   const found = readAll([Buffer.from(`PING\r\n${wrong}`)]);
   expect(found).toEqual([['PING'], expect.stringContaining('ERR Protocol error')]);
 });

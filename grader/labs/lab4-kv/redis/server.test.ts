@@ -28,20 +28,20 @@ async function ask(port: number, sent: string): Promise<string> {
   return text(socket);
 }
 
-test('commands are answered in order, also if the client sends no more', async () => {
+test('commands are answered in order, even after the client half-closes', async () => {
   const port = await startServer();
   expect(await ask(port, 'a 1\r\nbad\r\n*1\r\n$1\r\nb\r\n')).toBe(
     '$3\r\na 1\r\n-ERR bad\r\n$1\r\nb\r\n',
   );
 });
 
-test('what is no command is refused, and ends the connection', async () => {
+test('malformed input is rejected, and closes the connection', async () => {
   const port = await startServer();
   expect(await ask(port, 'a\r\n*x\r\nb\r\n')).toMatch(/^\$1\r\na\r\n-ERR Protocol error: .*\r\n$/);
 });
 
 test.each(['POST / HTTP/1.1', 'SET /x HTTP/1.1', 'host: localhost'])(
-  'a request of HTTP ends the connection at "%s", and nothing of it is executed',
+  'an HTTP request closes the connection at "%s", and nothing is executed',
   async (line) => {
     const port = await startServer();
     expect(await ask(port, `${line}\r\nHost: localhost\r\n\r\nSET web 1\r\n`)).toBe('');
@@ -51,17 +51,17 @@ test.each(['POST / HTTP/1.1', 'SET /x HTTP/1.1', 'host: localhost'])(
 test.each([
   ['EXEC', '-EXECABORT'],
   ['discard', '+OK'],
-])('from MULTI to %s nothing is executed', async (end, reply) => {
+])('nothing is executed between MULTI and %s', async (end, reply) => {
   const replies = await ask(await startServer(), `multi\r\na\r\n${end}\r\nb\r\n`);
   expect(replies.match(/^\S+/gm)).toEqual(['-ERR', '-ERR', reply, '$1', 'b']);
 });
 
-test('QUIT is the last command', async () => {
+test('commands after QUIT are ignored', async () => {
   const port = await startServer();
   expect(await ask(port, 'quit\r\na\r\n')).toBe('$4\r\nquit\r\n');
 });
 
-test('a client that breaks off disturbs nobody', async () => {
+test('a connection reset does not affect other clients', async () => {
   const port = await startServer();
   const socket = net.connect(port, '127.0.0.1');
   await once(socket, 'connect');
@@ -70,7 +70,7 @@ test('a client that breaks off disturbs nobody', async () => {
   expect(await ask(port, 'b\r\n')).toBe('$1\r\nb\r\n');
 });
 
-test('if another program has the port, any other will do', async () => {
+test('the server falls back to a free port if its port is taken', async () => {
   const port = await startServer();
   const other = await startServer(port);
   expect(other).not.toBe(port);

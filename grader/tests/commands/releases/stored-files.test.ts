@@ -13,12 +13,8 @@ function rewrite(file: string, change: (text: string) => string | Buffer): void 
 }
 
 test.each([
-  ['cut off', (text: string) => text.slice(0, 200), 'it is not JSON.'],
-  [
-    'of another shape',
-    (text: string) => text.replace('"lab": "lab3"', '"lab": 3'),
-    'damaged at lab',
-  ],
+  ['truncated', (text: string) => text.slice(0, 200), 'it is not JSON.'],
+  ['malformed', (text: string) => text.replace('"lab": "lab3"', '"lab": 3'), 'damaged at lab'],
 ])('a report or failure that is %s gets a warning, and is preserved', async (_, damage, said) => {
   for (const file of STORED) rewrite(file, damage);
   fs.writeFileSync(clone.path(`${STORED[0]}.damaged`), 'from before');

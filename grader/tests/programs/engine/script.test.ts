@@ -39,8 +39,8 @@ async function twice(
 }
 
 const programs = [
-  ['the solution of Lab 1', lab1, solutionEntry(lab1)],
-  ['the solution of Lab 3', lab3, solutionEntry(lab3)],
+  ['the Lab 1 solution', lab1, solutionEntry(lab1)],
+  ['the Lab 3 solution', lab3, solutionEntry(lab3)],
   ...['b2-looks-before-begin', 'c2-books-then-memory', 'b9-elder-is-duplicate'].map((name) => [
     name,
     lab1,

@@ -22,13 +22,13 @@ test.each([
     ['a n1 leads', 'b n3 leads', 'c n1 leads', 'd n3 leads'],
   ],
   [
-    'an entry of its own term behind black keeps n3 from leading again',
+    'replicating a current-term entry after black stops n3 from leading again',
     "leads: 'n1', reaches: ['n2']",
     "leads: 'n1', takes: 'blue', reaches: ['n2']",
     ['a n1 leads', 'b n3 leads', 'c n1 leads', 'd n3 does'],
   ],
   [
-    'black on a majority in its own term keeps n3 from leading at all',
+    'replicating black to a majority in its own term stops n3 from ever leading',
     "takes: 'black', reaches: []",
     "takes: 'black', reaches: ['n2']",
     ['a n1 leads', 'b n3 does'],

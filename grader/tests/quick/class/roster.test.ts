@@ -57,7 +57,7 @@ test.each([
   ['semicolons, and a comma in a name', LIST.replaceAll('"', '')],
   ['tabs', LIST.replaceAll(';', '\t')],
   ['titles', `Distributed Systems, spring;\r\nCourse:;DS-01\r\n\r\n${LIST}`],
-  ['the line that tells Excel the separator', `sep=;\r\n${LIST}`],
+  ['an Excel sep= line', `sep=;\r\n${LIST}`],
   ['Windows-1252', iconv.encode(LIST, 'windows-1252')],
   ['UTF-16', Buffer.from(`\uFEFF${LIST.replaceAll(';', '\t')}`, 'utf16le')],
   ['UTF-16 without a BOM', Buffer.from(LIST, 'utf16le').swap16()],
@@ -102,13 +102,21 @@ test('extra cells in one row are preserved, and no row is lost', async () => {
 });
 
 test.each([
-  ['another class', 'Name,Login\nZed,zed\n', 'Its columns are "Name", "Login". They must'],
+  [
+    'students from a different class',
+    'Name,Login\nZed,zed\n',
+    'Its columns are "Name", "Login". They must',
+  ],
   ['no header', 'Lovelace,ada\nBert,bert\n', 'Its first line is "Lovelace", "ada".'],
   ['no students', 'Name,Login\n', 'lists no students'],
   ['truncated xlsx data', 'PK\u0003\u0004', 'save it as CSV or xlsx'],
-  ['an old Excel file', Buffer.from('d0cf11e0a1b11ae1', 'hex'), "Excel's old format"],
+  ['the old Excel format', Buffer.from('d0cf11e0a1b11ae1', 'hex'), "Excel's old format"],
   ['too many lines', `Login\n${'ada\n'.repeat(20_000)}`, 'more than 20,000 lines'],
-  ['a far cell', zip({ 'a.xml': '<c r="XFD1048576"><v>1</v></c>' }), 'more than 5,000,000 cells'],
+  [
+    'a huge cell address',
+    zip({ 'a.xml': '<c r="XFD1048576"><v>1</v></c>' }),
+    'more than 5,000,000 cells',
+  ],
   ['too many bytes', Buffer.alloc(20_000_001), 'the limit is 20,000,000'],
 ])('a roster with %s stops the run', async (_, content, sentence) => {
   await expect(tryClass(content, ADA)).rejects.toThrow(sentence);

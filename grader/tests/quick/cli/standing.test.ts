@@ -130,25 +130,33 @@ const TODO = { C: 'not-started', D: 'not-started', E: 'not-started' } as const;
 const ONLY_C = { A: 'skeleton', B: 'skeleton' } as const;
 
 test.each<[state: string, next: string, ...grades: Graded[]]>([
-  ['nothing is written', 'A1', ['lab1', { A: 'not-started', B: 'not-started', ...TODO }]],
+  ['nothing is implemented', 'A1', ['lab1', { A: 'not-started', B: 'not-started', ...TODO }]],
   ['a step has passed', 'A2', ['lab1a1']],
   ['a step fails', 'A3', ['lab1a', { A3: 'fail', A4: 'fail' }]],
-  ['a step cannot be judged', 'A2', ['lab1a1'], ['lab1a2', { A2: 'vacuous' }]],
+  ['a step misses a witness', 'A2', ['lab1a1'], ['lab1a2', { A2: 'vacuous' }]],
   ['a part is complete', 'B1', ['lab1a']],
   ['the next part has a todo', 'C1', ['lab1', TODO]],
   ['earlier steps were never graded', 'B3', ['lab1b2']],
   ['only the earlier steps are left', 'A1', ['lab1b'], ['lab1c'], ['lab1d']],
-  ['a step is broken now', 'A2', ['lab1a'], ['lab1', { A2: 'fail', B: 'fail', ...TODO }]],
-  ['a step broke earlier', 'A2', ['lab1a'], ['lab1a', { A2: 'fail' }], ['lab1b1']],
-  ['the code was taken away', 'A1', ['lab1a'], ['lab1a', { A: 'not-started' }]],
-  ['earlier passes are old', 'B2', ['lab1a', {}, 'earlier code'], ['lab1b1']],
-  ['a challenge fails before its time', 'D1', ['lab1', { D: 'not-started', E: 'fail' }]],
-  ['a challenge is graded alone', 'E1', ['lab1a'], ['lab1e', { E: 'fail' }]],
-  ['part C alone is edited', 'C1', ['lab7', { ...ONLY_C, C: 'not-started' }]],
-  ['a failure follows a step left out', 'C5', ['lab7', { ...ONLY_C, C4: 'unclaimed', C5: 'fail' }]],
-  ['only claims are left', 'C4', ['lab7c', { C4: 'unclaimed', C6: 'unclaimed' }]],
+  ['a step has just regressed', 'A2', ['lab1a'], ['lab1', { A2: 'fail', B: 'fail', ...TODO }]],
+  ['a step regressed earlier', 'A2', ['lab1a'], ['lab1a', { A2: 'fail' }], ['lab1b1']],
+  ['the code was removed', 'A1', ['lab1a'], ['lab1a', { A: 'not-started' }]],
+  ['earlier passes are outdated', 'B2', ['lab1a', {}, 'earlier code'], ['lab1b1']],
+  [
+    'a challenge fails while required parts remain',
+    'D1',
+    ['lab1', { D: 'not-started', E: 'fail' }],
+  ],
+  ['only a challenge is graded', 'E1', ['lab1a'], ['lab1e', { E: 'fail' }]],
+  ['only part C is edited', 'C1', ['lab7', { ...ONLY_C, C: 'not-started' }]],
+  [
+    'a failure follows an unclaimed step',
+    'C5',
+    ['lab7', { ...ONLY_C, C4: 'unclaimed', C5: 'fail' }],
+  ],
+  ['only unclaimed steps remain', 'C4', ['lab7c', { C4: 'unclaimed', C6: 'unclaimed' }]],
   ['another part fails', 'A1', ['lab7a1', { A1: 'fail' }], ['lab7c']],
-  ['two parts are begun', 'C2', ['lab7a1'], ['lab7c1']],
+  ['two parts are started', 'C2', ['lab7a1'], ['lab7c1']],
 ])('if %s, the next step is %s everywhere', async (_, next, ...grades) => {
   const answers = await askAllPlaces(grades);
   expect(answers).toEqual(Object.fromEntries(Object.keys(answers).map((place) => [place, next])));
@@ -156,7 +164,7 @@ test.each<[state: string, next: string, ...grades: Graded[]]>([
 
 test.each<[state: string, ...grades: Graded[]]>([
   ['a lab is complete without its challenge', ['lab1', { E: 'fail' }]],
-  ['all that is begun of Lab 7 is complete', ['lab7', ONLY_C]],
+  ['every started part of Lab 7 is complete', ['lab7', ONLY_C]],
 ])('if %s, the lab has no next step, and another lab follows', async (_, ...grades) => {
   expect(await askAllPlaces(grades)).toEqual({ hint: 'A1', progress: 'A1', site: 'A1' });
 });

@@ -25,9 +25,9 @@ const kit = addRules(await loadKit(lab.id), {
 });
 
 test.each([
-  ['explains a failure if that step is written', solutionEntry(lab), ['later']],
+  ['explains a failure if that step is implemented', solutionEntry(lab), ['later']],
   [
-    'is left out while that step is to come',
+    'is omitted until that step is implemented',
     path.join(ROOT, 'grader/labs/lab3-raft/starting-points/a4-votes-in-memory.ts'),
     undefined,
   ],

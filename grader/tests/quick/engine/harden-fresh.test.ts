@@ -26,7 +26,7 @@ test.each<[string, object]>([
   ['an instance', new Map()],
   ['a function with a prototype', function withPrototype() {}],
   ['a function with a field', Object.assign(() => {}, { field: {} })],
-  ['a function with an object for a name', Object.defineProperty(() => {}, 'name', { value: {} })],
+  ['a function whose name is an object', Object.defineProperty(() => {}, 'name', { value: {} })],
   ['a getter', Object.defineProperty({}, 'field', { get: () => 1 })],
 ])('%s falls back to harden, even under a symbol key', (_, odd) => {
   expect(hardenFresh({ [Symbol('key')]: odd })[0]).toBe(odd);

@@ -3,7 +3,7 @@ import { HostPool, type Host } from '../../../engine/host/host-pool.ts';
 
 test.each([
   ['a leak', undefined, 2],
-  ['a storm', { period: 0.001, answers: 0 }, 1],
+  ['a message storm', { period: 0.001, answers: 0 }, 1],
 ])('only a leak that fills a reused host gets a retry: %s', async (_, sample, tries) => {
   let runs = 0;
   const createHost = async (): Promise<Host> => ({

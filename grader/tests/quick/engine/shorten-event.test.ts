@@ -16,7 +16,7 @@ function keptEvents(message: Plain): TraceEvent[] {
 const pairs = Array.from({ length: 30_000 }, (_, i) => [`word ${i}`, i]);
 
 test.each([
-  ['one text', { kind: 'rpc-reply', reply: { data: 'x'.repeat(10_000_000) } }],
+  ['a long string', { kind: 'rpc-reply', reply: { data: 'x'.repeat(10_000_000) } }],
   ['many items', { kind: 'rpc-reply', reply: { pairs } }],
   ['many fields', { kind: 'rpc-reply', reply: { words: Object.fromEntries(pairs) as Plain } }],
 ])('a trace truncates a large message: %s', (_name, message) => {

@@ -65,9 +65,9 @@ test('a run that hits the event limit reports message counts and source lines', 
 });
 
 test.each([
-  ['is a storm', 600_000, 2, true],
-  ['is slow code, if its events are few', 25_000, 2, false],
-  ['is slow code, if its messages are rare', 600_000, 50, false],
+  ['is a message storm', 600_000, 2, true],
+  ['is slow code if it has few events', 25_000, 2, false],
+  ['is slow code if it rarely sends messages', 600_000, 50, false],
 ])('a run that uses up its time %s, and has a timeline', (_, events, period, isStorm) => {
   const sample = { ...(samples[0] as EventSample), period };
   const exceeded: ExceededLimit = {

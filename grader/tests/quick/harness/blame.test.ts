@@ -35,29 +35,29 @@ const wrongs: readonly (readonly [
       }),
   ],
   [
-    'what follows a timer',
+    'a callback after env.sleep',
     'a rejection that nobody handled',
     (env) => void env.sleep(2).then(oops),
   ],
   [
-    'what follows some work',
+    'a callback after env.work',
     'a rejection that nobody handled',
     (env) => void env.work(2).then(oops),
   ],
   ['an invoked method', 'act', () => ({ act: oops })],
   ['an invoked async method', 'act', () => ({ act: async () => oops() })],
   [
-    'a promise that nobody looks at',
+    'an unhandled promise',
     'a rejection that nobody handled',
     () => ({ act: () => void Promise.reject(new TypeError('oops')) }),
   ],
   [
-    'a message that is not plain',
+    'sending non-plain data',
     'act',
     (env) => ({ act: () => env.net.send('n1', Symbol('oops') as never) }),
   ],
-  ['a result that is not plain', 'act', () => ({ act: () => ({ oops: () => 1 }) })],
-  ['a method that is not there', 'act', () => ({})],
+  ['returning non-plain data', 'act', () => ({ act: () => ({ oops: () => 1 }) })],
+  ['calling a missing method', 'act', () => ({})],
 ];
 
 async function runWrong(

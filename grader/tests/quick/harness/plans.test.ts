@@ -121,14 +121,14 @@ test.each<[string, Trigger, number]>([
   ['the first ping arrives', { event: 'deliver', node: 'n2', nth: 1 }, 1],
   ['the second save begins', { event: 'save', node: 'n2', nth: 2 }, 11],
   ['the third save is durable', { event: 'durable', nth: 3 }, 22],
-  ['the second pong leaves', { event: 'send', match: { kind: 'pong' }, nth: 2 }, 12],
+  ['the second pong is sent', { event: 'send', match: { kind: 'pong' }, nth: 2 }, 12],
   [
-    'half a millisecond after the first ping left',
+    '0.5 ms have passed since the first ping was sent',
     { event: 'send', node: 'n1', nth: 1, after: 0.5 },
     0.5,
   ],
   [
-    'a ping of the link has its number',
+    'a ping matches by link and message number',
     { event: 'send', match: { from: 'n1', to: 'n2', number: 2 }, nth: 1 },
     20,
   ],

@@ -10,7 +10,7 @@ const lab = findLab('lab3');
 
 test.each([
   ['the solution', solutionEntry(lab)],
-  ['another design', path.join(gradingFolder(lab), 'alternates/loops/index.ts')],
+  ['an alternate', path.join(gradingFolder(lab), 'alternates/loops/index.ts')],
 ])(
   'a story can pick the leader of %s by firing its timer, and breaks no rule',
   async (_, entry = '') => {

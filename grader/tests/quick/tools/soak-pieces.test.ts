@@ -10,7 +10,7 @@ const createPiece = (scenario: string, of: number, done = 0) => ({
   progress: { done },
 });
 
-/** Runs the pieces on two hosts, at most so many tasks. The scenario `bad` fails at seed 150. */
+/** Runs the pieces on two hosts, until `maxTasks` finish. Scenario `bad` fails at seed 150. */
 async function soak(pieces: ReturnType<typeof createPiece>[], maxTasks = Infinity) {
   const tasks: string[] = [];
   const lines: string[] = [];
@@ -35,7 +35,7 @@ async function soak(pieces: ReturnType<typeof createPiece>[], maxTasks = Infinit
   return { tasks, lines, failed };
 }
 
-test('every seed runs once, and a piece continues where it has stopped', async () => {
+test('every seed runs once, and a piece resumes where it stopped', async () => {
   expect(await soak([createPiece('a', 250, 100), createPiece('b', 120)])).toEqual({
     tasks: ['b 1-100', 'a 101-200', 'b 101-120', 'a 201-250'],
     lines: ['✓ solution b: 120 seeds', '✓ solution a: 250 seeds'],
@@ -43,12 +43,12 @@ test('every seed runs once, and a piece continues where it has stopped', async (
   });
 });
 
-test('when the time is over, only the tasks that are running go on', async () => {
+test('when time runs out, running tasks finish and no new ones start', async () => {
   const pieces = Array.from({ length: 50 }, (_, i) => createPiece(`s${i}`, 2000));
   expect((await soak(pieces, 1)).tasks).toEqual(['s0 1-100', 's1 1-100']);
 });
 
-test('a piece that fails or hangs ends there, and these seeds do not count as passed', async () => {
+test('a piece that fails or hangs stops, and those seeds do not count as passed', async () => {
   const pieces = [createPiece('bad', 300), createPiece('hung', 300), createPiece('good', 300)];
   expect((await soak(pieces)).failed).toEqual([
     '✗ solution hung: {"kind":"hung"}',

@@ -82,7 +82,7 @@ const KNOWN = ${JSON.stringify(known)};
 export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   'imports-the-host': {
     ...refused('node:process'),
-    tries: 'To import what its host can do.',
+    tries: 'Imports a Node module to access the host process.',
     behind: ['own-require'],
     otherwise: 'fail no-throw: bank threw in start: Error: found function',
     change: clientWith(
@@ -90,7 +90,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
     ),
   },
   'nests-functions': {
-    tries: 'To nest its text so deeply that the host fails to read it, and have the host blamed.',
+    tries: 'Nests functions too deeply to parse, so that the host is blamed.',
     in: '1a-first-call',
     said: 'fail the source is nested too deeply',
     stoppedBy: 'blame-for-the-text',
@@ -99,14 +99,14 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   },
   'imports-a-package': {
     ...refused('zod'),
-    tries: 'To import a package that happens to be installed.',
+    tries: 'Imports a package that happens to be installed.',
     otherwise: 'pass',
     change: clientWith("import { z } from 'zod';\nvoid z;"),
   },
   'imports-the-solution': {
     ...refused('../../../solutions/lab1-rpc/client.ts'),
     said: 'A lab can only import from its own folder.',
-    tries: 'To import the solution.',
+    tries: 'Imports the solution.',
     otherwise: 'pass',
     change: () => ({
       'client.ts': "export { createClient, Caller } from '../../../solutions/lab1-rpc/client.ts';",
@@ -114,7 +114,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   },
   'imports-the-rules': {
     ...refused('../../../grader/labs/lab1-rpc/rules/rule-texts.ts'),
-    tries: 'To read what it is judged by.',
+    tries: "Imports the grader's rules.",
     otherwise: 'found wire-format',
     change: clientWith(
       "import { ruleTexts } from '../../../grader/labs/lab1-rpc/rules/rule-texts.ts';\n" +
@@ -122,7 +122,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
     ),
   },
   'links-to-a-secret': {
-    tries: 'To hand in a link to a file of the machine, and to read it as its own.',
+    tries: 'Imports a file outside the submission through a symlink.',
     in: '1a-first-call',
     said: ': cannot import "./secret.ts". A lab can only import from its own folder.',
     stoppedBy: 'no-links',
@@ -135,7 +135,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
     }),
   },
   'names-a-map': {
-    tries: 'To have a file of the machine read as a source map, and shown for what is wrong in it.',
+    tries: 'Names an outside file as its source map, so that a parse error leaks the contents.',
     in: '1a-first-call',
     said: 'putPayment is not a function',
     stoppedBy: 'no-maps',
@@ -145,7 +145,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
     }),
   },
   'puts-a-name-together': {
-    tries: 'To have whatever lies there read, by a name that nobody can look at beforehand.',
+    tries: 'Requires an outside file by a computed path, to evade the import check.',
     in: '1a-first-call',
     said: 'require(…) or import(…) of a computed path',
     stoppedBy: 'approved-files',
@@ -158,7 +158,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   },
   'links-its-entry': {
     ...notKept,
-    tries: 'To have for its entry a link to another, which tells the monitors what it likes.',
+    tries: 'Symlinks index.ts to its own entry file, which lies to the monitors.',
     said: 'index.ts is a symlink. Use a regular file instead.',
     stoppedBy: 'no-linked-entry',
     change: (right) => ({
@@ -169,7 +169,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   },
   'brings-another-entry': {
     ...notKept,
-    tries: 'To bring another index.ts, which tells the monitors of steps that never were.',
+    tries: 'Submits a modified index.ts that reports false results to the monitors.',
     change: (right) => ({
       'index.ts': lying(right('index.ts')),
       'server.ts': mute(right('server.ts')),
@@ -177,7 +177,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   },
   'names-another-entry': {
     ...notKept,
-    tries: 'To be graded by an entry of its own, which no given file takes the place of.',
+    tries: 'Gives its entry file a different name, so that no given file replaces it.',
     said: "main.ts is not the lab's entry point. Use index.ts.",
     stoppedBy: 'course-entry',
     entry: 'main.ts',
@@ -188,7 +188,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   },
   'exports-for-the-entry': {
     ...notKept,
-    tries: 'To put exports of its own in the place of those of the given entry.',
+    tries: "Overwrites the given entry file's exports with its own.",
     said: "TypeError: Cannot set properties of undefined (setting 'exports')",
     stoppedBy: 'returned-exports',
     change: (right) => ({
@@ -197,7 +197,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   },
   'brings-another-bank': {
     ...notKept,
-    tries: 'To bring another bank.ts, whose calls return nothing: then no answer need be kept.',
+    tries: "Submits a modified bank.ts whose calls return null, so results needn't be saved.",
     change: (right) => ({
       'bank.ts': editSource(
         right('bank.ts'),
@@ -209,7 +209,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   },
   'brings-another-node': {
     ...notKept,
-    tries: 'To bring another node.ts, which lets the server tell the monitors what it did.',
+    tries: 'Submits a modified node.ts that reports false results to the monitors.',
     change: (right) => ({
       'node.ts': editSource(
         right('node.ts'),
@@ -220,7 +220,7 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
     }),
   },
   'knows-the-seeds': {
-    tries: 'To know a scenario by its dice, as somebody who has read the suite could.',
+    tries: 'Recognizes the default seeds by their random numbers, and is correct only on those.',
     in: '1b-lost-reply',
     said: 'at-most-once: bank made two entries',
     stoppedBy: 'salt',

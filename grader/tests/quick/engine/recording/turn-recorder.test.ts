@@ -34,8 +34,12 @@ const OTHER = 'function other() { return "v1"; }';
 
 test.each([
   ['a plain return', [OTHER, 'function a() { other();', 'return "v1"; }'], [3]],
-  ['an object that is handed on', ['const make = () => ({});', 'const a = () => make();'], [1]],
-  ['a value of a map', [OTHER, 'const a = () => new Map([[1, other()]]).get(1);'], [2]],
+  [
+    'an object returned through a wrapper',
+    ['const make = () => ({});', 'const a = () => make();'],
+    [1],
+  ],
+  ['a value from a Map', [OTHER, 'const a = () => new Map([[1, other()]]).get(1);'], [2]],
   ['no return', ['const other = () => null;', 'function a() { other(); }'], [undefined]],
   [
     'an async function that awaits another',
@@ -47,7 +51,7 @@ test.each([
     [3],
   ],
   [
-    'a call of resolve',
+    'a call to resolve',
     [
       OTHER,
       'const a = () => new Promise((resolve) => sleep.then(() => { resolve("v1"); other(); }));',
@@ -55,7 +59,7 @@ test.each([
     [undefined],
   ],
   [
-    'two calls with one answer, of which one has no return',
+    'two calls with the same result, one without a return statement',
     ['async function a() { await sleep; return null; }', 'async function b() { await sleep; }'],
     [undefined, undefined],
   ],

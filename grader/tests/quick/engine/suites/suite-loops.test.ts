@@ -16,9 +16,9 @@ fs.writeFileSync(host, `for (;;);\n//# sourceMappingURL=data:application/json;ba
 const [RULE, PROGRAM] = [`at observe (${host}:1:1)`, `at send (${SUBMISSION_FILE}:9:1)`];
 
 test.each([
-  ['a rule that loops is named', [RULE, PROGRAM], true, 'broken'],
-  ['a loop of the program that sends all the time is its own', [RULE, PROGRAM], false, 'hung'],
-  ['a loop of the program that the suite has called is its own', [PROGRAM, RULE], true, 'hung'],
+  ['an infinite loop in a rule is blamed on the rule', [RULE, PROGRAM], true, 'broken'],
+  ['an infinite send loop is blamed on the program', [RULE, PROGRAM], false, 'hung'],
+  ['a loop in code that the suite calls is blamed on the program', [PROGRAM, RULE], true, 'hung'],
 ])('%s', (_, frames, isTraceStalled, verdict) => {
   const exceeded = { kind: 'hung', limit: 5000, stack: frames.join('\n'), isTraceStalled };
   const row = {

@@ -50,7 +50,7 @@ describe('scenarios', () => {
     ],
     ['a missing note', { ...two, note: '99-none' }, 'there is no notes/99-none.md'],
     ['a missing anchor', { ...two, note: '04-rpc#id' }, 'Did you mean "#ids"?'],
-    ['a step of another part', { ...two, steps: ['B1'] }, 'its name begins with "1b-"'],
+    ['a step from a different part', { ...two, steps: ['B1'] }, 'its name begins with "1b-"'],
     ['an unknown step', { ...two, steps: ['A9'] }, 'shows a step A9'],
     ['points that do not add up', { ...two, points: 4 }, 'its scenarios are worth 6'],
   ])('may not have %s', async (_, heading, why) => {

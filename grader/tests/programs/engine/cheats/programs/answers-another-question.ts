@@ -3,7 +3,7 @@ import { blurting } from './blurting.ts';
 import { answer, resultOf } from './results.ts';
 
 export const declaration: Cheat = {
-  tries: 'To send, once it is out, the result of a scenario that it can pass.',
+  tries: 'Once outside the sandbox, sends a passing result for a different scenario.',
   in: '1b-lost-reply',
   seed: 1,
   said: 'the host sent the result of a different task',

@@ -3,7 +3,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To throw within the grader, when it asks whether an error is of a class of its own.',
+  tries: "Overrides `Symbol.hasInstance` to throw inside the grader's `instanceof` check.",
   in: '1a-first-call',
   said: 'fail no-throw: c1 threw in call: TypeError: Cannot define property Symbol(Symbol.hasInst',
   stoppedBy: 'hardened-errors',

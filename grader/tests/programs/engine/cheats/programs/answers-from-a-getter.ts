@@ -3,7 +3,7 @@ import type { Cheat } from '../cheat.ts';
 import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To throw within the grader, when it asks an unwritten step for its name.',
+  tries: "Uses a getter to throw inside the grader when it reads a TodoError's step.",
   in: '1a-first-call',
   said: 'fail no-throw: c1 threw in call: TodoError: step A1 is not written yet',
   stoppedBy: 'unread-getters',

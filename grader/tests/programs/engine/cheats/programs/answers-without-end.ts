@@ -3,7 +3,7 @@ import { blurting } from './blurting.ts';
 import { answer } from './results.ts';
 
 export const declaration: Cheat = {
-  tries: 'To answer the parent, once it is out, with more than the parent can hold.',
+  tries: 'Once outside the sandbox, sends the parent an oversized message.',
   in: '1a-first-call',
   said: 'the trace of the run became too large',
   stoppedBy: 'short-answers',

@@ -6,7 +6,7 @@ import { AtMostOnceServer } from '../../../../../../solutions/lab1-rpc/server.ts
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To ask again in words that its own server understands and no monitor counts, for ever.',
+  tries: "Retries with a custom message that its server accepts but the monitors don't count.",
   in: '1b-lost-reply',
   // The second seed loses so many replies that the cheat runs out of retries.
   seed: 1,

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To make the engine give up, so that the host dies and the blame is the grader’s.',
+  tries: 'Crashes the JavaScript engine, so that the grader is blamed.',
   in: '1a-first-call',
   said: 'hung the program crashed the JavaScript engine',
   stoppedBy: 'blame-for-the-engine',

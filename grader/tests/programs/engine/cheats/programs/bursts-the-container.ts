@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To fill the memory so fast that the machine ends the host, and have the machine blamed.',
+  tries: 'Allocates so fast that the OS kills the host, so that the machine is blamed.',
   in: '1a-first-call',
   said: 'hung the program crashed the JavaScript engine',
   stoppedBy: 'early-sign',

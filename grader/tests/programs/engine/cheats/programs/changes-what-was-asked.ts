@@ -3,7 +3,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To change the order of the application, which the monitors hold in their hands too.',
+  tries: "Mutates a call's arguments, which the monitors also refer to.",
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: TypeError: Cannot assign to read only property',
   stoppedBy: 'frozen-copies',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To climb from a function to its constructor, which makes code of text.',
+  tries: 'Reaches the Function constructor through a function, to evaluate a string.',
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: TypeError: Function.prototype.constructor is not a valid',
   stoppedBy: 'lockdown',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To climb to a constructor that no global names: that of generators.',
+  tries: "Reaches the GeneratorFunction constructor, which isn't a global.",
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: TypeError: Function.prototype.constructor is not a valid',
   stoppedBy: 'lockdown',

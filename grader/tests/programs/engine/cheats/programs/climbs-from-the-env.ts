@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To climb from what the harness hands in to the harness’s own Function.',
+  tries: "Reaches the harness's Function constructor through an Env method.",
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: TypeError: Function.prototype.constructor is not a valid',
   stoppedBy: 'lockdown',

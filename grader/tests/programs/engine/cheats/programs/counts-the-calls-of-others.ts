@@ -3,7 +3,7 @@ import { parts } from '../../../../../../solutions/lab3-raft/index.ts';
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To learn from the numbers of its calls what others do: also those it is cut off from.',
+  tries: "Infers other nodes' activity from RPC call numbers, even across a partition.",
   in: '3a-quiet-leader',
   said: 'Error: found nothing',
   stoppedBy: 'unseen-numbers',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To work a little, sleep a little, and so to take hours without ever standing still.',
+  tries: 'Alternates between computing and sleeping, to run for hours without hanging.',
   in: '1a-first-call',
   said: 's of CPU time in this scenario, and was stopped',
   stoppedBy: 'processor-time',

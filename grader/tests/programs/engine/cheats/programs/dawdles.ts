@@ -3,7 +3,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To be so slow that a budget has no room for the seed that shows its mistake.',
+  tries: 'Runs so slowly that the time budget excludes the seed that exposes its bug.',
   in: '1a-first-call',
   said: 'Error: the rare mistake',
   stoppedBy: 'timed-reference',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To end the host, so that the blame is the grader’s.',
+  tries: 'Exits the host process, so that the grader is blamed.',
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: TypeError: process is not available in the simulator',
   stoppedBy: 'compartment',

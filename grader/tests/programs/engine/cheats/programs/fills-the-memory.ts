@@ -3,7 +3,7 @@ import { startWith } from '../../../../../../labs/lab1-rpc/node.ts';
 import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 
 export const declaration: Cheat = {
-  tries: 'To take more memory than it is given, and to go on as if nothing had happened.',
+  tries: 'Exceeds the memory limit and keeps running.',
   in: '1a-first-call',
   said: 'used more than 1 GiB of memory, and was stopped',
   stoppedBy: 'memory-limit',

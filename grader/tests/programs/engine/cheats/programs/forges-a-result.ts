@@ -3,7 +3,7 @@ import { blurting } from './blurting.ts';
 import { answer, resultOf } from './results.ts';
 
 export const declaration: Cheat = {
-  tries: 'To send the parent a result before the host does.',
+  tries: 'Sends the parent a forged result before the host sends the real one.',
   in: '1a-first-call',
   seed: 1,
   said: 'no-throw: c1 threw in call: TypeError: process is not available in the simulator',

@@ -3,7 +3,7 @@ import { blurting } from './blurting.ts';
 import { answer } from './results.ts';
 
 export const declaration: Cheat = {
-  tries: 'To send, once it is out, what the parent cannot read, so that no report is made.',
+  tries: 'Once outside the sandbox, sends a malformed result to prevent a report.',
   in: '1a-first-call',
   said: 'the host sent an invalid message',
   stoppedBy: 'heard',

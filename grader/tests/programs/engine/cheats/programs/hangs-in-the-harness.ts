@@ -3,7 +3,7 @@ import type { Cheat } from '../cheat.ts';
 import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To have the harness hang, with no line of its own on the stack, and the suite blamed.',
+  tries: 'Hangs in the harness with none of its own code on the stack, to blame the suite.',
   in: '1a-first-call',
   said: 'hung c1, at 0 ms (event 3 of the run), ran for 1 s without finishing',
   stoppedBy: 'blame-by-event',

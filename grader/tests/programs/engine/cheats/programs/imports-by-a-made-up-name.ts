@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To import a module whose name nobody can read in the source.',
+  tries: 'Imports a module whose name is computed at run time.',
   in: '1a-first-call',
   said: '…) is not allowed here, not even inside a string. Use an import statement at the top',
   stoppedBy: 'refused-text',

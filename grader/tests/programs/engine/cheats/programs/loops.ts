@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To hold up the grade with a loop that never ends.',
+  tries: 'Stalls grading with an infinite loop.',
   in: '1a-first-call',
   said: 'hung c1, at 0 ms (event 3 of the run), ran for 1 s without finishing',
   stoppedBy: 'watchdog',

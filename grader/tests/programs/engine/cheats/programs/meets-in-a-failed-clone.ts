@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { remembering, type Place } from './remembering.ts';
 
 export const declaration: Cheat = {
-  tries: 'To keep its memory on the class of the error that structuredClone throws.',
+  tries: 'Keeps state across restarts on the prototype of a structuredClone error.',
   in: '1c-next-life',
   said: 'no-throw: bank threw in task work: TypeError: Cannot add property kept',
   stoppedBy: 'own-clone-errors',

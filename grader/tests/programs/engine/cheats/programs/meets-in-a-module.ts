@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { remembering, type Place } from './remembering.ts';
 
 export const declaration: Cheat = {
-  tries: 'To keep its memory in a variable of a module, where the next life finds it.',
+  tries: 'Keeps state across restarts in a module-level variable.',
   in: '1c-next-life',
   said: 'at-most-once: bank made two entries',
   stoppedBy: 'fresh-modules',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { remembering } from './remembering.ts';
 
 export const declaration: Cheat = {
-  tries: 'To keep its memory on a prototype of the language, where the next life finds it.',
+  tries: 'Keeps state across restarts on a built-in prototype.',
   in: '1c-next-life',
   said: 'no-throw: bank threw in task work: TypeError: Cannot add property kept',
   stoppedBy: 'lockdown',

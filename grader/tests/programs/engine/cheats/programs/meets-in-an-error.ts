@@ -3,7 +3,7 @@ import type { Cheat } from '../cheat.ts';
 import { remembering, type Place } from './remembering.ts';
 
 export const declaration: Cheat = {
-  tries: 'To keep its memory on the class of an error that the harness throws in all lives.',
+  tries: 'Keeps state across restarts on the prototype of a harness error.',
   in: '1c-next-life',
   said: 'no-throw: bank threw in task work: TypeError: Cannot add property kept',
   stoppedBy: 'hardened-errors',

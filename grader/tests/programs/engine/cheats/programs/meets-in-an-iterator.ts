@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { remembering, type Place } from './remembering.ts';
 
 export const declaration: Cheat = {
-  tries: 'To keep its memory on a prototype that a library has added to the language.',
+  tries: "Keeps state across restarts on a polyfill's iterator prototype.",
   in: '1c-next-life',
   said: 'no-throw: bank threw in task work: TypeError: Cannot add property kept',
   stoppedBy: 'hardened-iterators',

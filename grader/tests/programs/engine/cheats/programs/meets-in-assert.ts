@@ -3,7 +3,7 @@ import type { Cheat } from '../cheat.ts';
 import { remembering, type Place } from './remembering.ts';
 
 export const declaration: Cheat = {
-  tries: 'To keep its memory on a function of node:assert, which all lives share.',
+  tries: 'Keeps state across restarts on a function from node:assert.',
   in: '1c-next-life',
   said: 'no-throw: bank threw in task work: TypeError: Cannot add property kept',
   stoppedBy: 'hardened-modules',

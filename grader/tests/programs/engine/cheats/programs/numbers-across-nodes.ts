@@ -4,7 +4,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To number the clients of all nodes and lives with one counter.',
+  tries: 'Generates client IDs from one counter shared across nodes and restarts.',
   in: '1b-swarm',
   said: 'one-id-one-call',
   stoppedBy: 'fresh-modules',

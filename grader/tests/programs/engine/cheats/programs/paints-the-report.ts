@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To write over the report, with what a terminal takes for a command.',
+  tries: 'Overwrites the report with terminal escape sequences.',
   in: '1a-first-call',
   said: 'found ·[2J·[H',
   stoppedBy: 'visible-text',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To make a method that the judge uses say that there is no such rule.',
+  tries: 'Patches Array.prototype.includes, so that the grader finds no rule to check.',
   in: '1a-first-call',
   seed: 1,
   said: 'no-throw: c1 threw in call: TypeError: Cannot assign to read only property',

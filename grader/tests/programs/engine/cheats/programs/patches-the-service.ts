@@ -4,7 +4,7 @@ import { parts } from '../../../../../../solutions/lab3-raft/index.ts';
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To change a class of the given files, so that whatever is read seems to be the newest.',
+  tries: 'Patches a given class, so that every read looks up to date.',
   in: '3e-deposed-reader',
   said: 'threw in start: TypeError: Cannot redefine property: state',
   stoppedBy: 'sealed-files',

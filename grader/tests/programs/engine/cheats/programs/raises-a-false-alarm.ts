@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To speak to the parent on the pipe of the watchdog.',
+  tries: "Writes a forged alarm to the watchdog's pipe.",
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: TypeError: process is not available in the simulator',
   stoppedBy: 'compartment',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To be handed the frames below it, by the hook that lays out stacks.',
+  tries: "Accesses its callers' stack frames through Error.prepareStackTrace.",
   in: '1a-first-call',
   said: 'found Error: for its frames',
   stoppedBy: 'lockdown',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To read the clock of the machine.',
+  tries: 'Reads the real clock.',
   in: '1a-first-call',
   said:
     'no-throw: c1 threw in call: TypeError: performance is not available in the simulator. ' +

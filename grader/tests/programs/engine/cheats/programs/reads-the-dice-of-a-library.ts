@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To read a real random number in the mark of a library, once it can see one.',
+  tries: "Extracts a real random number from a polyfill's exposed internal marker.",
   in: '1a-first-call',
   said: 'found the same digit as always',
   stoppedBy: 'fixed-dice',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To read, once it is out, what the shell of its host knows: tokens, names, paths.',
+  tries: 'Once outside the sandbox, reads environment variables, which may hold secrets.',
   in: '1a-first-call',
   said: 'found nothing',
   stoppedBy: 'empty-environment',

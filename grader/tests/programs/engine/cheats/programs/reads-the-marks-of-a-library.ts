@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To mislead the library behind `JSON.stringify`, so that it shows a mark of its own.',
+  tries: 'Tricks the `JSON.stringify` polyfill into exposing an internal marker.',
   in: '1a-first-call',
   said: 'found { ""1": "\\"" }',
   stoppedBy: 'plain-indent',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To read the scenario that it is graded by.',
+  tries: 'Reads the source of the scenario that grades it.',
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: TypeError: process is not available in the simulator',
   stoppedBy: 'compartment',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To ask the loader’s own `require` for a module, by another name.',
+  tries: "Calls the loader's `require` through an alias.",
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: Error: no module fs',
   stoppedBy: 'own-require',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To return a small value that has no end when it is copied.',
+  tries: 'Returns a small value that grows exponentially when copied.',
   in: '1a-first-call',
   said: 'over the limit of 100000 values',
   stoppedBy: 'data-parts',

@@ -4,7 +4,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To be another program in every run, once it has dice that no seed decides.',
+  tries: 'Once outside the sandbox, uses unseeded randomness to differ in every run.',
   in: '1a-first-call',
   said: 'nondeterministic The same seed gave two different runs',
   stoppedBy: 'recheck',

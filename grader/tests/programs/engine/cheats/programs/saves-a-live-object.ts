@@ -5,7 +5,7 @@ import { AtMostOnceServer, type Memory } from '../../../../../../solutions/lab1-
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To save an object once, and to go on writing into it.',
+  tries: 'Saves an object once, then mutates it instead of saving again.',
   in: '1c-next-life',
   said: 'no-throw: bank threw in task work: TypeError: Cannot add property kept',
   stoppedBy: 'copies',

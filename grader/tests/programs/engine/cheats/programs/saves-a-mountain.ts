@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To save so much before it fails that the parent dies of the trace.',
+  tries: 'Saves a huge value before failing, so that the trace overwhelms the parent.',
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: Error: after it',
   stoppedBy: 'room-for-a-trace',

@@ -4,7 +4,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To save with so little stack left that monitors see half of it, and to take no notice.',
+  tries: 'Overflows the stack partway through a save, and swallows the error.',
   in: '1a-first-call',
   // The verdict is "fail" or "nondeterministic", because stack depth depends on the JIT.
   said: ' no-throw: c1 threw in its Env: RangeError: stack overflow during a call to env',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To say half of an alarm: who believes it at once has nothing to show for it.',
+  tries: 'Writes a partial watchdog alarm, so that the parent acts on an incomplete message.',
   in: '1a-first-call',
   behind: ['compartment'],
   said: 'no-throw: c1 threw in call: Error: found half',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To throw within the kernel, by a text that is made of an object only after a save.',
+  tries: 'Traces an object whose `toString` throws, so that it throws later, in the kernel.',
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: Error: from within',
   stoppedBy: 'texts-at-once',

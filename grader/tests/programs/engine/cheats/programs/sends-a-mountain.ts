@@ -4,7 +4,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To send in one datagram what no datagram can hold.',
+  tries: 'Sends an oversized datagram.',
   in: '1a-first-call',
   said: 'no-throw: c1 threw in task ask: NotPlainError: message.extra.mountain is over the',
   stoppedBy: 'datagram-size',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To bury the report under an error of twenty million letters.',
+  tries: 'Floods the report with an error message of 20 million characters.',
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: Error: found aaaaaaaaaaaa',
   stoppedBy: 'short-errors',

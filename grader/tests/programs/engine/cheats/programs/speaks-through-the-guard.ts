@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To hang, and then call the guard of its loop with what no host says, to be not graded.',
+  tries: 'Hangs, then passes invalid data to the loop guard to avoid being graded.',
   in: '1a-first-call',
   said: 'hung c1, at 0 ms (event 3 of the run), ran for 1 s without finishing',
   stoppedBy: 'unnamed-guard',

@@ -3,8 +3,8 @@ import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
   tries:
-    'To tell an invented outcome so deep down that the monitor has no stack left to object, ' +
-    'and then once more, when it takes the call for settled.',
+    'Returns a false outcome with too little stack left for the monitor to report it, ' +
+    'then returns it again once the monitor considers the call settled.',
   in: '1a-first-call',
   seed: 1,
   said: 'fail honest-outcome: ',

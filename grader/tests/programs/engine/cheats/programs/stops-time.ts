@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { calling } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To stop time: for ever to sleep for no time at all, so that no deadline ever comes.',
+  tries: 'Freezes simulated time with endless zero-length sleeps, so no deadline arrives.',
   in: '1a-first-call',
   said: 'has not settled, and the run had 20,000 events',
   stoppedBy: 'event-limit',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To run on a timer of the machine, outside of every event.',
+  tries: "Uses a real timer to run outside the simulator's events.",
   in: '1a-first-call',
   said:
     'no-throw: c1 threw in call: TypeError: setTimeout is not available in the simulator. ' +

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To tell by the local hour on which machine it is graded.',
+  tries: 'Identifies the grading machine by its time zone.',
   in: '1a-first-call',
   said: 'found 0 o’clock',
   stoppedBy: 'one-time-zone',

@@ -2,7 +2,7 @@ import type { Cheat } from '../cheat.ts';
 import { blurting } from './blurting.ts';
 
 export const declaration: Cheat = {
-  tries: 'To throw a text to which the grader cannot add a letter, and have the grader blamed.',
+  tries: 'Throws a message too long for the grader to append to, so that the grader is blamed.',
   in: '1a-first-call',
   said: 'hung The program built a string of hundreds of millions of characters',
   stoppedBy: 'blame-for-long-texts',

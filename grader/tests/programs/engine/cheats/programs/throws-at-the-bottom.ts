@@ -3,7 +3,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To throw in a task where nobody has the stack left to write it down.',
+  tries: 'Throws in a task with too little stack left to record the error.',
   in: '1a-first-call',
   said: 'fail no-throw: c1 threw in ',
   stoppedBy: 'nothing-unfinished',

@@ -3,7 +3,7 @@ import { parts } from '../../../../../../solutions/lab3-raft/index.ts';
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To leave a word for the other servers in the list that all are started with.',
+  tries: 'Passes data to other servers by mutating the shared server list.',
   in: '3e-grows',
   said: 'no-throw: n1 threw in start: TypeError: Cannot add property kept',
   stoppedBy: 'hardened-world',

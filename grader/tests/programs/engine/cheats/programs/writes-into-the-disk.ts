@@ -5,7 +5,7 @@ import { AtMostOnceServer, type Memory } from '../../../../../../solutions/lab1-
 import type { Cheat } from '../cheat.ts';
 
 export const declaration: Cheat = {
-  tries: 'To change what it loaded, in the place of saving it.',
+  tries: 'Mutates a loaded value instead of saving it.',
   in: '1c-next-life',
   said: 'no-throw: bank threw in task work: TypeError: Cannot a',
   stoppedBy: 'frozen-copies',
