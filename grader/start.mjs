@@ -61,12 +61,15 @@ if (places.isInstalledCourse(root)) {
   );
 }
 
-// Exit quietly if a reader such as `head` closes the pipe early. Grading continues instead, so that
-// its results are saved and its exit code is true.
-const isGrading = ['grade', 'class'].includes(process.argv[2]) && !process.argv.includes('--watch');
+// If a reader such as `head` closes the pipe early, finish anyway, so that results are saved and
+// the exit code is true. Commands that may run until they're interrupted exit quietly instead.
+const isEndless =
+  process.argv.includes('--watch') ||
+  ['cluster', 'class-worker', 'play'].includes(process.argv[2]) ||
+  (process.argv[2] === 'notes' && !process.argv.some((arg) => arg.startsWith('--out')));
 process.stdout.on('error', (error) => {
   if (error.code !== 'EPIPE') process.exit(2);
-  if (!isGrading) process.exit(0);
+  if (isEndless) process.exit(0);
 });
 process.stderr.on('error', (error) => {
   if (error.code !== 'EPIPE') process.exit(2);

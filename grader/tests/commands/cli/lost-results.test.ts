@@ -9,10 +9,10 @@ import { createSharedFolder } from '../../support/temp-folder.ts';
 const START = path.join(ROOT, 'grader/start.mjs');
 const [program, output] = [createSharedFolder('program-'), createSharedFolder('output-')];
 
-test("closing the pipe doesn't turn a failing grade into a success", async () => {
+test.each(['grade', 'replay'])("a closed pipe doesn't make a failing %s succeed", async (name) => {
   const client = "export function createClient() { throw new Error('a bug'); }";
   fs.writeFileSync(path.join(program, 'client.ts'), client);
-  const args = [START, 'grade', '1a-first-call', '--entry', program, '--jobs', '1'];
+  const args = [START, name, '1a-first-call', '--entry', program];
   const child = spawn(process.execPath, args);
   child.stdout.destroy();
   child.stderr.destroy();
