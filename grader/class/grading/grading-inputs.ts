@@ -6,6 +6,7 @@ import { INSTALLED_LIST } from '../../engine/install/find-package-problem.mjs';
 import { LOAD_STARTED_AT } from '../../engine/loader/kept-bundle.mjs';
 import { displayPath, ROOT } from '../../engine/paths.ts';
 import { loadSuite, type CustomSuite } from '../../engine/suites/load-suite.ts';
+import { readVersionedInputs } from '../../engine/suites/outside-inputs.ts';
 import { readSuiteFiles } from '../../engine/suites/suite-files.ts';
 import { readSuite } from '../../engine/suites/suite.ts';
 import { LABS } from '../../labs/index.ts';
@@ -85,6 +86,10 @@ export async function loadGradingInputs(
     for (const lab of LABS)
       if (labIds.includes(lab.id)) await Promise.all([readSuite(lab), loadKit(lab.id)]);
     const suite = earlier && (await loadSuite(earlier.folder, LABS));
-    return { version: readCourseVersion(suite && (await readSuiteFiles(suite))), suite, guard };
+    return {
+      version: readCourseVersion(suite && (await readVersionedInputs(suite))),
+      suite,
+      guard,
+    };
   });
 }

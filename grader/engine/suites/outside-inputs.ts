@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { packageFolder } from '../paths.ts';
 import type { CustomSuite } from './custom-suite.ts';
-import { readSuiteFiles } from './suite-files.ts';
+import { readSuiteFiles, type SuiteFiles } from './suite-files.ts';
 
 export type OutsideInput = {
   /** As written in the code, such as `Math.random` or `node:fs`. */
@@ -32,9 +32,11 @@ const removeProse = (source: string): string =>
     /^(`|['"][\w:/]+['"]$)/.test(text) ? text : text.replace(/.+/g, ''),
   );
 
+const findVariable = (name: string): string | undefined => /^process\.env\.(\w+)/.exec(name)?.[1];
+
 /** Hosts have no environment variables, so one that isn't set here has no effect anywhere. */
 function isUntracked(name: string): boolean {
-  const variable = /^process\.env\.(\w+)/.exec(name)?.[1];
+  const variable = findVariable(name);
   return variable === undefined ? UNTRACKED.test(name) : variable in process.env;
 }
 
@@ -65,6 +67,19 @@ export function listOutsideInputs(suite: CustomSuite): Promise<OutsideInput[]> {
     );
   scans.set(suite, scan);
   return scan;
+}
+
+/** Reads what a suite's version is computed from: its files, and the variables set for it. */
+export async function readVersionedInputs(suite: CustomSuite): Promise<SuiteFiles> {
+  const files = await readSuiteFiles(suite);
+  const variables = [...files]
+    .flatMap(([file, bytes]) => scanForInputs(file, bytes.toString()))
+    .filter((input) => input.isUntracked)
+    .flatMap(({ name }) => {
+      const value = process.env[findVariable(name) ?? ''];
+      return value === undefined ? [] : [[name, Buffer.from(value)] as const];
+    });
+  return new Map([...files, ...variables]);
 }
 
 /** Returns one warning if the suite's files alone may not determine its tests. */

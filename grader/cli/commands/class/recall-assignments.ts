@@ -24,6 +24,7 @@ import {
 import { relativeToTable } from '../../../class/term/open-session.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import type { CustomSuite } from '../../../engine/suites/load-suite.ts';
+import { readVersionedInputs } from '../../../engine/suites/outside-inputs.ts';
 import { readSuiteFiles } from '../../../engine/suites/suite-files.ts';
 import { loadTypedSuite, readHandoutDefaults, resolveAssignment } from '../../args/assignment.ts';
 import { assertScenarioExists } from '../../args/targets.ts';
@@ -240,7 +241,7 @@ export async function recallAssignments(
   if (suite && settings.only !== undefined) assertScenarioExists(suite.lab, settings.only);
   const savedSuite = typedInfo ?? (await describe(suite, defaults.suiteFolder));
   const savedFlags = describeFlags(flags, policy);
-  const course = readCourseVersion(suite && (await readSuiteFiles(suite)));
+  const course = readCourseVersion(suite && (await readVersionedInputs(suite)));
   const version = hashVersion(course, savedFlags);
   const targets = matches.map((match) => nameColumn(match, title, suite, table));
   const remarks = [

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { readCourseVersion } from '../../../../class/grading/course-version.ts';
 import { encodeSuite, useQueuedSuite } from '../../../../class/queue/queued-suite.ts';
 import { runCommand } from '../../../../cli/main.ts';
@@ -9,7 +9,7 @@ import { solutionFolder } from '../../../../engine/paths.ts';
 import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
 import { checkSuite } from '../../../../engine/suites/check-suite.ts';
 import { loadSuite } from '../../../../engine/suites/load-suite.ts';
-import { readSuiteFiles } from '../../../../engine/suites/suite-files.ts';
+import { readVersionedInputs } from '../../../../engine/suites/outside-inputs.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { writeTestSuite } from '../../../support/write-test-suite.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
@@ -74,6 +74,16 @@ test('a second --suites is rejected', async () => {
   await expect(run('grade', 'lab1', '--suites', 'a', '--suites=b')).rejects.toThrow('only once');
 });
 
+test('setting a variable that a suite reads changes its version', async () => {
+  const suite = await loadSuite(writeTestSuite('lab1', { mine: 'process.env.FINAL_EXAM' }), LABS);
+  const versions = new Set();
+  for (const value of [undefined, '1', '2', undefined]) {
+    vi.stubEnv('FINAL_EXAM', value);
+    versions.add(readCourseVersion(await readVersionedInputs(suite)));
+  }
+  expect(versions.size).toBe(3);
+});
+
 test('imported files, and no others, decide the version and travel to workers', async () => {
   const mine = "await import('../data.json', { with: { type: 'json' } })";
   const load = (files: Record<string, string>) =>
@@ -84,7 +94,7 @@ test('imported files, and no others, decide the version and travel to workers', 
   const received = await useQueuedSuite(sent, async (one) => one);
   const all = [suite, received, await load({ 'data.json': '2' })];
   const [here, there, changed] = await Promise.all(
-    all.map(async (one) => readCourseVersion(await readSuiteFiles(one))),
+    all.map(async (one) => readCourseVersion(await readVersionedInputs(one))),
   );
   expect([there === here, changed === here]).toEqual([true, false]);
   await expect(useQueuedSuite({ '../lab.ts': '' }, async () => {})).rejects.toThrow(
