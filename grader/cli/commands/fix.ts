@@ -99,7 +99,7 @@ async function choosePuzzle(target: GradeTarget, typed?: string): Promise<Chosen
 }
 
 /** Whether a guess such as `server.ts:160` is one of the buggy lines. @throws UsageError */
-export function isWrongLine(typed: string, { place }: Pick<NamedPuzzle, 'place'>): boolean {
+export function isBuggyLine(typed: string, { place }: Pick<NamedPuzzle, 'place'>): boolean {
   const [, file = '', line = ''] = /^(.*):(\d+)$/.exec(typed) ?? [];
   if (file === '')
     throw new UsageError('--line needs a file name and a line number, such as server.ts:160.');
@@ -135,7 +135,7 @@ export async function fixCommand({ words, flags }: CommandLine<'fix'>): Promise<
   const style = detectStyle();
   const print = createPrinter(style);
   if (flags.line !== undefined) {
-    if (isWrongLine(flags.line, chosen.puzzle)) return celebrate(chosen, style);
+    if (isBuggyLine(flags.line, chosen.puzzle)) return celebrate(chosen, style);
     print(`No, the bug isn't at ${flags.line}. Take another look at the proof in the report.`);
     return 1;
   }

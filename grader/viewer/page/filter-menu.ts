@@ -1,16 +1,16 @@
 import type { RunFilter } from '../run/run-model.ts';
-import type { RunReading } from '../run/run-reading.ts';
+import type { ViewerState } from '../run/viewer-state.ts';
 import { html } from './dom.ts';
 
 /** A drop-down menu that filters the diagram by node, message kind and time range. */
 export class FilterMenu {
   readonly element: HTMLDetailsElement;
   readonly #body = html('div', { class: 'menu' });
-  readonly #reading: RunReading;
+  readonly #viewerState: ViewerState;
   readonly #onChange: () => void;
 
-  constructor(reading: RunReading, onChange: () => void) {
-    this.#reading = reading;
+  constructor(viewerState: ViewerState, onChange: () => void) {
+    this.#viewerState = viewerState;
     this.#onChange = onChange;
     const summary = html('summary', {}, 'Filter');
     this.element = html('details', { class: 'filter' }, summary, this.#body);
@@ -27,7 +27,7 @@ export class FilterMenu {
   }
 
   #change(part: Partial<RunFilter>): void {
-    this.#reading.setFilter({ ...this.#reading.filter, ...part });
+    this.#viewerState.setFilter({ ...this.#viewerState.filter, ...part });
     this.#onChange();
   }
 
@@ -38,10 +38,10 @@ export class FilterMenu {
     field: 'hiddenNodes' | 'hiddenKinds',
   ): HTMLElement {
     const choices = names.map((name) => {
-      const isShown = !this.#reading.filter[field].has(name);
+      const isShown = !this.#viewerState.filter[field].has(name);
       const box = html('input', { type: 'checkbox', checked: isShown });
       box.addEventListener('change', () => {
-        const hidden = new Set(this.#reading.filter[field]);
+        const hidden = new Set(this.#viewerState.filter[field]);
         if (box.checked) hidden.delete(name);
         else hidden.add(name);
         this.#change({ [field]: hidden });
@@ -53,7 +53,7 @@ export class FilterMenu {
 
   /** Creates an input for one end of the time range, in ms. A blank input means no limit. */
   #createTime(field: 'from' | 'to', empty: number): HTMLElement {
-    const value = this.#reading.filter[field];
+    const value = this.#viewerState.filter[field];
     const input = html('input', { type: 'number', min: 0, value: value === empty ? '' : value });
     input.addEventListener('change', () =>
       this.#change({ [field]: input.value === '' ? empty : input.valueAsNumber }),
@@ -63,7 +63,7 @@ export class FilterMenu {
 
   #fill(): void {
     if (!this.element.open) return;
-    const { allNodes, messageKinds } = this.#reading;
+    const { allNodes, messageKinds } = this.#viewerState;
     this.#body.replaceChildren(
       this.#createChoices('Nodes', allNodes, 'hiddenNodes'),
       this.#createChoices('Messages', messageKinds, 'hiddenKinds'),

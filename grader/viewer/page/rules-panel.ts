@@ -1,7 +1,7 @@
 import { formatTime } from '../diagram/draw-texts.ts';
 import { NONE } from '../run/event-links.ts';
 import type { RuleState } from '../run/rule-checks.ts';
-import type { RunReading } from '../run/run-reading.ts';
+import type { ViewerState } from '../run/viewer-state.ts';
 import type { RuleSummary } from '../run-document.ts';
 import { button, html } from './dom.ts';
 
@@ -15,16 +15,16 @@ const compareChecks = ({ state: a }: Checked, { state: b }: Checked): number =>
 export class RulesPanel {
   readonly element: HTMLElement;
   readonly #rules: readonly RuleSummary[];
-  readonly #reading: RunReading;
+  readonly #viewerState: ViewerState;
   readonly #onSelect: () => void;
   readonly #marks: readonly HTMLElement[];
   readonly #sum = html('summary');
   readonly #list = html('ul');
   readonly #details = html('details', {}, this.#sum, this.#list);
 
-  constructor(rules: readonly RuleSummary[], reading: RunReading, onSelect: () => void) {
+  constructor(rules: readonly RuleSummary[], viewerState: ViewerState, onSelect: () => void) {
     this.#rules = rules;
-    this.#reading = reading;
+    this.#viewerState = viewerState;
     this.#onSelect = onSelect;
     this.#marks = rules.map(() => html('i'));
     const strip = html('div', { class: 'strip', 'aria-hidden': 'true' }, ...this.#marks);
@@ -33,7 +33,7 @@ export class RulesPanel {
   }
 
   #describeCheck({ checked, isBroken }: RuleState): string {
-    const at = this.#reading.run.moments[checked]?.event.at;
+    const at = this.#viewerState.run.moments[checked]?.event.at;
     if (at === undefined) return 'not checked yet';
     return `${isBroken ? 'broken' : 'held'} at ${formatTime(at)} ms`;
   }
@@ -41,12 +41,12 @@ export class RulesPanel {
   #styleOf({ checked, isBroken }: RuleState): string {
     if (isBroken) return 'broken';
     if (checked === NONE) return 'unchecked';
-    return this.#reading.isSelected(checked) ? 'checked-now' : 'held';
+    return this.#viewerState.isSelected(checked) ? 'checked-now' : 'held';
   }
 
   update(): void {
     const states = this.#rules.map(({ id, sentence }) => {
-      const state = this.#reading.stateOfRule(id);
+      const state = this.#viewerState.stateOfRule(id);
       return { id, sentence, state, style: this.#styleOf(state), text: this.#describeCheck(state) };
     });
     const count = (style: string): number => states.filter((one) => one.style === style).length;
@@ -73,7 +73,7 @@ export class RulesPanel {
 
   #select({ checked }: RuleState): void {
     if (checked === NONE) return;
-    this.#reading.selectMoment(checked);
+    this.#viewerState.selectMoment(checked);
     this.#onSelect();
   }
 }

@@ -1,6 +1,6 @@
 import { hueClass } from '../diagram/drawing.ts';
 import type { LabView, Stage } from '../lab-view.ts';
-import type { CardWithStatus } from '../run/run-reading.ts';
+import type { CardWithStatus } from '../run/viewer-state.ts';
 import { createChip } from './create-chip.ts';
 import { html } from './dom.ts';
 

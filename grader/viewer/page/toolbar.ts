@@ -1,5 +1,5 @@
 import type { RunDocument } from '../run-document.ts';
-import type { RunReading } from '../run/run-reading.ts';
+import type { ViewerState } from '../run/viewer-state.ts';
 import { button, html } from './dom.ts';
 import { FilterMenu } from './filter-menu.ts';
 
@@ -14,7 +14,7 @@ type ToolbarCommands = {
 /** The controls for choosing a run, filtering, searching and zooming. */
 export class Toolbar {
   readonly element: HTMLElement;
-  readonly #reading: RunReading;
+  readonly #viewerState: ViewerState;
   readonly #onChange: () => void;
   readonly #input = html('input', {
     type: 'search',
@@ -30,11 +30,11 @@ export class Toolbar {
 
   constructor(
     { runs }: RunDocument,
-    reading: RunReading,
+    viewerState: ViewerState,
     onChange: () => void,
     { showHelp, focusRun, zoom }: ToolbarCommands,
   ) {
-    this.#reading = reading;
+    this.#viewerState = viewerState;
     this.#onChange = onChange;
     const does = (change: () => void) => (): void => {
       change();
@@ -43,14 +43,14 @@ export class Toolbar {
     this.#runs = runs.map(({ name }, index) =>
       button(
         name,
-        does(() => reading.openRun(index)),
+        does(() => viewerState.openRun(index)),
       ),
     );
     this.#past = button(
       'Show causal past',
-      does(() => (reading.isPastShown = !reading.isPastShown)),
+      does(() => (viewerState.isPastShown = !viewerState.isPastShown)),
     );
-    this.#filter = new FilterMenu(reading, onChange);
+    this.#filter = new FilterMenu(viewerState, onChange);
     this.#input.addEventListener('keydown', ({ key, shiftKey }) => {
       if (key === 'Enter') this.search(shiftKey ? -1 : 1);
       if (key === 'Enter' || key === 'Escape') focusRun();
@@ -77,14 +77,14 @@ export class Toolbar {
 
   search(direction: 1 | -1): void {
     if (this.#input.value === '') return;
-    const rows = this.#reading.search(this.#input.value, direction);
-    const place = rows.indexOf(this.#reading.row) + 1;
+    const rows = this.#viewerState.search(this.#input.value, direction);
+    const place = rows.indexOf(this.#viewerState.row) + 1;
     this.#found.textContent = rows.length === 0 ? 'not found' : `${place} of ${rows.length}`;
     this.#onChange();
   }
 
   update(): void {
-    const { runIndex } = this.#reading;
+    const { runIndex } = this.#viewerState;
     if (runIndex !== this.#shownRun) {
       // The filter options and search results belong to the previous run.
       this.#filter.close();
@@ -93,6 +93,6 @@ export class Toolbar {
     }
     for (const [i, one] of this.#runs.entries())
       one.setAttribute('aria-pressed', String(i === runIndex));
-    this.#past.setAttribute('aria-pressed', String(this.#reading.isPastShown));
+    this.#past.setAttribute('aria-pressed', String(this.#viewerState.isPastShown));
   }
 }

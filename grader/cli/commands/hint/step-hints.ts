@@ -1,7 +1,7 @@
 /** Extracts the collapsed hints from a lab's README as plain text. */
 const NOTE_LINK = /\[([^\]]*)\]\(\.\.\/\.\.\/(notes\/[^)]*)\)/g;
 
-const withoutMarks = (text: string): string =>
+const stripMarkup = (text: string): string =>
   text
     .replaceAll(NOTE_LINK, text.startsWith('Read [') ? '$2' : '$1 ($2)')
     .replaceAll(/<\/?(?:b|em|summary|details)>/g, '')
@@ -16,7 +16,7 @@ const toParagraphs = (text: string): string[] =>
   text
     .trim()
     .split(/\n{2,}|\n(?=(?:-|\d\.) )/)
-    .map((paragraph) => withoutMarks(paragraph.replaceAll('\n', ' ')));
+    .map((paragraph) => stripMarkup(paragraph.replaceAll('\n', ' ')));
 
 /** Reads a step's hints, from vague to specific: a question, a run, and where to look. */
 export function readStepHints(readme: string, step: string): Hint[] {

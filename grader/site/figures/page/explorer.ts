@@ -3,7 +3,7 @@ import type { LabView } from '../../../viewer/lab-view.ts';
 import { button, html } from '../../../viewer/page/dom.ts';
 import { describeMoment } from '../../../viewer/run/describe-row.ts';
 import { findNotes, mainMoment } from '../../../viewer/run/navigation.ts';
-import type { RunReading } from '../../../viewer/run/run-reading.ts';
+import type { ViewerState } from '../../../viewer/run/viewer-state.ts';
 import { readScene } from '../run/read-scene.ts';
 import {
   addChange,
@@ -20,7 +20,7 @@ import type { Scene } from '../run/scene.ts';
 import { createLegend, Picture, type Offer, type PictureOffers } from './picture.ts';
 
 export type ExplorerActions = {
-  move(move: (reading: RunReading) => void): void;
+  move(move: (viewerState: ViewerState) => void): void;
   change(changes: RunChanges): void;
 };
 
@@ -48,7 +48,7 @@ export class Explorer {
   readonly #past: HTMLButtonElement;
   readonly #scenes: readonly HTMLButtonElement[];
   #shown: RunChanges = NO_CHANGES;
-  #reading: RunReading | undefined;
+  #viewerState: ViewerState | undefined;
   /** The index of the diagram row whose cluster state is currently drawn. */
   #row = -1;
 
@@ -57,17 +57,21 @@ export class Explorer {
     this.#actions = actions;
     const { move } = actions;
     this.#past = button('Show causal past', () =>
-      move((reading) => (reading.isPastShown = !reading.isPastShown)),
+      move((viewerState) => (viewerState.isPastShown = !viewerState.isPastShown)),
     );
     this.#scenes = [
-      button('◂ scene', () => move((reading) => reading.moveToNote(-1))),
-      button('scene ▸', () => move((reading) => reading.moveToNote(1))),
+      button('◂ scene', () => move((viewerState) => viewerState.moveToNote(-1))),
+      button('scene ▸', () => move((viewerState) => viewerState.moveToNote(1))),
     ];
     const steps = html(
       'div',
       { class: 'steps' },
-      button('◂', () => move((reading) => reading.moveBy(-1)), { 'aria-label': 'Previous event' }),
-      button('▸', () => move((reading) => reading.moveBy(1)), { 'aria-label': 'Next event' }),
+      button('◂', () => move((viewerState) => viewerState.moveBy(-1)), {
+        'aria-label': 'Previous event',
+      }),
+      button('▸', () => move((viewerState) => viewerState.moveBy(1)), {
+        'aria-label': 'Next event',
+      }),
       ...this.#scenes,
       this.#past,
       button(`Run ${LONGER} ms longer`, () =>
@@ -104,13 +108,13 @@ export class Explorer {
     return String(Number(this.#shown.seed ?? 1) + 1 || 2);
   }
 
-  update(reading: RunReading, changes: RunChanges): void {
+  update(viewerState: ViewerState, changes: RunChanges): void {
     this.#shown = changes;
-    this.#reading = reading;
-    const { run, row } = reading;
+    this.#viewerState = viewerState;
+    const { run, row } = viewerState;
     const moment = run.moments[mainMoment(run, row)];
     const at = moment?.event.at ?? 0;
-    this.#past.setAttribute('aria-pressed', String(reading.isPastShown));
+    this.#past.setAttribute('aria-pressed', String(viewerState.isPastShown));
     for (const one of this.#scenes) one.hidden = findNotes(run).length < 2;
     this.#event.replaceChildren(
       html('b', {}, `${at.toFixed(1)} ms`),
@@ -121,10 +125,10 @@ export class Explorer {
   }
 
   #draw(): void {
-    const reading = this.#reading;
-    if (!reading || !this.element.open) return;
-    const { run, row } = reading;
-    const scene = readScene(reading, this.#view.labels, this.#shown.list);
+    const viewerState = this.#viewerState;
+    if (!viewerState || !this.element.open) return;
+    const { run, row } = viewerState;
+    const scene = readScene(viewerState, this.#view.labels, this.#shown.list);
     const at = (run.moments[mainMoment(run, row)]?.event.at ?? 0) + JUST_AFTER;
     this.#picture.show(scene, this.#offerChanges(scene, at), row > this.#row, this.#view.stages);
     this.#row = row;

@@ -6,7 +6,7 @@ import { listenToKeys, type Command } from '../../../viewer/page/keyboard.ts';
 import { RunDiagram } from '../../../viewer/page/run-diagram.ts';
 import { NONE } from '../../../viewer/run/event-links.ts';
 import { findRowFrom, mainMoment } from '../../../viewer/run/navigation.ts';
-import { RunReading } from '../../../viewer/run/run-reading.ts';
+import { ViewerState } from '../../../viewer/run/viewer-state.ts';
 import { isChanged, type RunChanges } from '../run/run-changes.ts';
 import { formatLink } from '../run/run-link.ts';
 import type { FigurePlay } from '../run/figure-engine.ts';
@@ -19,17 +19,17 @@ import { unroll } from './unroll.ts';
 /** The information about a lab that is available without loading its engine. */
 export type ShownLab = { readonly id: string; readonly view: LabView };
 
-type Move = (reading: RunReading) => void;
+type Move = (viewerState: ViewerState) => void;
 
 /** Keyboard navigation, with the same keys as the run viewer. */
 const MOVES: readonly (readonly [keys: string, text: string, move: Move])[] = [
-  ['ArrowDown', 'next event', (reading) => reading.moveBy(1)],
-  ['ArrowUp', 'previous event', (reading) => reading.moveBy(-1)],
-  ['ArrowRight', 'next event on this node', (reading) => reading.moveAtNode(1)],
-  ['ArrowLeft', 'previous event on this node', (reading) => reading.moveAtNode(-1)],
-  ['Home', 'first event', (reading) => reading.moveBy(-Infinity)],
-  ['End', 'last event', (reading) => reading.moveBy(Infinity)],
-  ['m', 'other end of the message', (reading) => reading.moveToOtherEnd()],
+  ['ArrowDown', 'next event', (viewerState) => viewerState.moveBy(1)],
+  ['ArrowUp', 'previous event', (viewerState) => viewerState.moveBy(-1)],
+  ['ArrowRight', 'next event on this node', (viewerState) => viewerState.moveAtNode(1)],
+  ['ArrowLeft', 'previous event on this node', (viewerState) => viewerState.moveAtNode(-1)],
+  ['Home', 'first event', (viewerState) => viewerState.moveBy(-Infinity)],
+  ['End', 'last event', (viewerState) => viewerState.moveBy(Infinity)],
+  ['m', 'other end of the message', (viewerState) => viewerState.moveToOtherEnd()],
 ];
 
 /**
@@ -46,7 +46,7 @@ export class PlayFigure {
   readonly #diagram = new RunDiagram(
     (row) => {
       this.#explorer.element.open ||= this.#question.isAnswered;
-      this.#move((reading) => reading.select(row));
+      this.#move((viewerState) => viewerState.select(row));
     },
     () => this.#draw(),
   );
@@ -54,7 +54,7 @@ export class PlayFigure {
   readonly #explorer: Explorer;
   #changes: RunChanges;
   #shownRun: FigureRun;
-  #reading: RunReading;
+  #viewerState: ViewerState;
 
   /**
    * @param changes the initial modifications to the run, such as those in a shared link
@@ -83,7 +83,7 @@ export class PlayFigure {
     // Skip the question for a modified run, since it is about the original one.
     if (isChanged(changes)) this.#question.skip();
     this.#explorer.element.open = isChanged(changes);
-    this.#reading = this.#read(this.#question.isAnswered ? Infinity : this.#decisive);
+    this.#viewerState = this.#read(this.#question.isAnswered ? Infinity : this.#decisive);
     this.element.append(
       html('p', { class: 'opening' }, this.#caveat, play.opening, ' ', this.#code),
       this.#diagram.element,
@@ -116,55 +116,55 @@ export class PlayFigure {
    * Builds a view of the first `until` events. Hidden events are included while the explorer is
    * open, because it needs them to compute the nodes' state.
    */
-  #read(until: number): RunReading {
+  #read(until: number): ViewerState {
     const { events, outcome, hidden } = this.#shownRun;
     const left = new Set(this.#explorer.element.open ? [] : hidden);
     const shown = events.slice(0, until).filter((_, i) => !left.has(i));
     const run = { name: '', events: shown, eventCount: shown.length, digest: outcome.digest };
-    const reading = new RunReading([run], this.#lab.view);
-    return reading;
+    const viewerState = new ViewerState([run], this.#lab.view);
+    return viewerState;
   }
 
   /** Shows or hides background events when the explorer is toggled, preserving the selection. */
   #refocus(): void {
     const { events, hidden } = this.#shownRun;
     if (hidden.length === 0 || !this.#question.isAnswered) return;
-    const { run, row } = this.#reading;
+    const { run, row } = this.#viewerState;
     const selected = events.findIndex((one) => one === run.moments[mainMoment(run, row)]?.event);
     const past = new Set(events.slice(0, selected + 1));
-    this.#reading = this.#read(Infinity);
-    const moment = this.#reading.run.moments.findLastIndex(({ event }) => past.has(event));
-    this.#reading.selectMoment(Math.max(moment, 0));
+    this.#viewerState = this.#read(Infinity);
+    const moment = this.#viewerState.run.moments.findLastIndex(({ event }) => past.has(event));
+    this.#viewerState.selectMoment(Math.max(moment, 0));
     this.#update();
   }
 
   /** Reveals the rest of the run and selects the decisive event. */
   #continue(): void {
-    this.#reading = this.#read(Infinity);
-    const { run } = this.#reading;
+    this.#viewerState = this.#read(Infinity);
+    const { run } = this.#viewerState;
     const rest = new Set(this.#shownRun.events.slice(this.#decisive));
     const moment = run.moments.findIndex(({ event }) => rest.has(event));
-    if (moment >= 0) this.#reading.select(findRowFrom(run, moment));
+    if (moment >= 0) this.#viewerState.select(findRowFrom(run, moment));
     this.#update();
-    unroll(this.#diagram.element, this.#reading.row / run.rows.length);
+    unroll(this.#diagram.element, this.#viewerState.row / run.rows.length);
   }
 
   async #change(changes: RunChanges): Promise<void> {
-    const { row, isPastShown } = this.#reading;
+    const { row, isPastShown } = this.#viewerState;
     this.#changes = changes;
     const shownRun = await runFigure(this.#lab.id, this.#play, changes);
     // Discard the result if the reader made another change in the meantime.
     if (!shownRun || changes !== this.#changes) return;
     this.#shownRun = shownRun;
-    this.#reading = this.#read(Infinity);
-    this.#reading.isPastShown = isPastShown;
-    this.#reading.select(row);
+    this.#viewerState = this.#read(Infinity);
+    this.#viewerState.isPastShown = isPastShown;
+    this.#viewerState.select(row);
     location.replace(formatLink({ lab: this.#lab.id, story: this.#play.id, changes }));
     this.#update();
   }
 
   #move(move: Move): void {
-    move(this.#reading);
+    move(this.#viewerState);
     this.#update();
   }
 
@@ -173,7 +173,7 @@ export class PlayFigure {
     this.#code.textContent = `(${this.#shownRun.code})`;
     if (this.#question.isAnswered) this.#conclude();
     this.#explorer.element.hidden = !this.#question.isAnswered;
-    this.#explorer.update(this.#reading, this.#changes);
+    this.#explorer.update(this.#viewerState, this.#changes);
     this.#draw();
   }
 
@@ -188,7 +188,7 @@ export class PlayFigure {
   }
 
   #draw(): void {
-    const { run, row, past } = this.#reading;
+    const { run, row, past } = this.#viewerState;
     const proofRows = new Set(run.proof.map(({ moment }) => run.rowOf[moment] ?? NONE));
     const { labels } = this.#lab.view;
     this.#diagram.show({ run, labels }, { selectedRow: row, proofRows, past }, 0);

@@ -1,6 +1,6 @@
 import { describeMessage, type Millis, type TimelineLabels, type TraceEvent } from '#harness';
 import { lastMoment, mainMoment } from '../../../viewer/run/navigation.ts';
-import type { RunReading } from '../../../viewer/run/run-reading.ts';
+import type { ViewerState } from '../../../viewer/run/viewer-state.ts';
 import { findFlights } from './flights.ts';
 import { listLinks, nameLink, type RunChange } from './run-changes.ts';
 import type { Scene } from './scene.ts';
@@ -26,7 +26,7 @@ const findReaderCuts = (changes: readonly RunChange[], now: Millis): string[] =>
 
 /** Computes the cluster's state just after the diagram's selected row. */
 export function readScene(
-  { run, row, cards }: RunReading,
+  { run, row, cards }: ViewerState,
   { describe = describeMessage }: TimelineLabels,
   changes: readonly RunChange[],
 ): Scene {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exitCode, exitCodeOfBegunParts } from '../../../cli/commands/grade/exit-code.ts';
+import { exitCode, exitCodeForStartedParts } from '../../../cli/commands/grade/exit-code.ts';
 import { findReportTopic } from '../../../cli/commands/hint/hint-topic.ts';
 import { addNotStartedReason } from '../../../engine/grading/not-started-reason.ts';
 import { findFirstFailure } from '../../../engine/grading/order-failures.ts';
@@ -104,7 +104,7 @@ test('a part that is half written comes before the skeletons of earlier ones', (
 test('part C alone is complete, unless the whole lab is asked for', () => {
   const findCodes = ({ result }: FinishedGrade): number[] => {
     const named = exitCode(result.rows, result);
-    return [named, exitCodeOfBegunParts({ result, exitCode: named })];
+    return [named, exitCodeForStartedParts({ result, exitCode: named })];
   };
   expect(findCodes(gradeWith({}, 'C'))).toEqual([0, 0]);
   expect(findCodes(gradeWith({}))).toEqual([1, 0]);

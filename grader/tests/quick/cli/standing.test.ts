@@ -1,6 +1,6 @@
 /** Checks that the five places that suggest a next step agree, for a table of student states. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { trySavingReport } from '../../../cli/commands/grade/keep-grade.ts';
+import { trySavingReport } from '../../../cli/commands/grade/save-grade.ts';
 import { readGradeRequest } from '../../../cli/commands/grade/grade-request.ts';
 import { findTopic } from '../../../cli/commands/hint/hint.ts';
 import { parseTarget } from '../../../cli/args/targets.ts';

@@ -8,7 +8,7 @@ import {
 } from '../../../viewer/diagram/wrapped-layout.ts';
 import { describeRow } from '../../../viewer/run/describe-row.ts';
 import { isQuiet } from '../../../viewer/run/rows.ts';
-import { RunReading } from '../../../viewer/run/run-reading.ts';
+import { ViewerState } from '../../../viewer/run/viewer-state.ts';
 import { countingView, RecordedTrace } from '../../support/viewer/recorded-run.ts';
 
 const withoutSpaces = (text: string): string => text.replaceAll(' ', '');
@@ -21,7 +21,7 @@ test('a figure of any width shows its labels in full, without overflowing', () =
     for (const [i, text] of texts.entries()) trace.deliver(trace.send('n0', `n${i + 1}`, text));
     const { events } = trace;
     const recorded = { name: '', events, eventCount: events.length, digest: '' };
-    const { run } = new RunReading([recorded], countingView);
+    const { run } = new ViewerState([recorded], countingView);
     const labels = { describe: String };
     const layout = createWrappedLayout(run, labels, width);
     for (const [place, row] of run.rows.entries()) {
@@ -45,7 +45,7 @@ test("at the editor's width, columns are packed first and then labels wrap", () 
     const trace = new RecordedTrace().start('n1').start('n2').start('n3');
     trace.deliver(trace.send('n1', 'n2', text));
     const recorded = { name: '', events: trace.events, eventCount: 0, digest: '' };
-    const { run } = new RunReading([recorded], countingView);
+    const { run } = new ViewerState([recorded], countingView);
     const [labels, row] = [{ describe: String }, run.rows.at(-1)];
     const layout = createReadableLayout(run, labels, 656);
     if (!layout || !row || isQuiet(row)) return undefined;

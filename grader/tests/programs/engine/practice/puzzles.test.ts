@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { choosePuzzleParts, isWrongLine, MAX_PUZZLES } from '../../../../cli/commands/fix.ts';
+import { choosePuzzleParts, isBuggyLine, MAX_PUZZLES } from '../../../../cli/commands/fix.ts';
 import { listPuzzleNames, listPuzzles } from '../../../../engine/puzzles/puzzles.ts';
 import { makePuzzle, readOverride } from '../../../../engine/puzzles/puzzle-source.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
@@ -48,7 +48,7 @@ test('a puzzle inlines the bug into the solution without marking it', async () =
   expect(files?.get('server.ts')).toBe(editSource(SERVER, 'count >', 'count >='));
   expect([...(files?.keys() ?? [])]).toEqual(['server.ts', 'numbers.ts']);
   expect(place).toEqual({ file: 'server.ts', first: 6, last: 8 });
-  const answer = (line: string): boolean => isWrongLine(line, { place: place ?? fail() });
+  const answer = (line: string): boolean => isBuggyLine(line, { place: place ?? fail() });
   expect(['server.ts:7', 'a/server.ts:8', 'server.ts:9', 'numbers.ts:7'].map(answer)).toEqual([
     true,
     true,

@@ -12,7 +12,7 @@ import type { Lab } from '../../../../labs/index.ts';
 import type { LabView } from '../../../../viewer/lab-view.ts';
 import { packDocument, unpackDocument } from '../../../../viewer/packed-document.ts';
 import { describeMoment, describeRow } from '../../../../viewer/run/describe-row.ts';
-import { RunReading } from '../../../../viewer/run/run-reading.ts';
+import { ViewerState } from '../../../../viewer/run/viewer-state.ts';
 
 export type LabParts = {
   readonly lab: Lab;
@@ -70,14 +70,17 @@ function browse({ lab, view }: LabParts, { events, from }: ShownRun): void {
     rules: [],
     runs: [recorded],
   });
-  const reading = new RunReading(unpackDocument(JSON.parse(JSON.stringify(packed))).runs, view);
-  const { run } = reading;
+  const viewerState = new ViewerState(
+    unpackDocument(JSON.parse(JSON.stringify(packed))).runs,
+    view,
+  );
+  const { run } = viewerState;
   for (const moment of run.moments.slice(-DRAWN_EVENTS)) describeMoment(moment, view.labels);
   for (const row of run.rows.slice(-DRAWN_EVENTS))
     if ('main' in row) describeRow(run, row, view.labels);
   for (const steps of [0, -DRAWN_EVENTS / 4]) {
-    reading.moveBy(steps);
-    const chips = reading.cards.flatMap(({ card }) => card.lines.flatMap((line) => line.chips));
+    viewerState.moveBy(steps);
+    const chips = viewerState.cards.flatMap(({ card }) => card.lines.flatMap((line) => line.chips));
     if (chips.some(({ text }) => typeof text !== 'string')) throw new Error('a chip has no text');
   }
 }

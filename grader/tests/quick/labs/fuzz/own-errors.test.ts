@@ -5,7 +5,7 @@ import { guardLabels } from '../../../../kit/guard-labels.ts';
 import type { LabKit } from '../../../../kit/lab-kit.ts';
 import type { MonitorContext } from '../../../../kit/monitor.ts';
 import { Story } from '../../../../kit/story.ts';
-import { RunReading } from '../../../../viewer/run/run-reading.ts';
+import { ViewerState } from '../../../../viewer/run/viewer-state.ts';
 import { countingView, RecordedTrace } from '../../../support/viewer/recorded-run.ts';
 
 type Look = (event: TraceEvent, context: MonitorContext) => void;
@@ -102,7 +102,7 @@ test("labels fall back to the raw value if they can't format it", () => {
 test("a view skips unreadable events, and reports a state that it can't show", () => {
   const { events } = new RecordedTrace().start('a').save('a', {}).start('a');
   const readCard = (view: typeof countingView) =>
-    new RunReading([{ name: '', events, eventCount: 0, digest: '' }], view).cards[0]?.card.summary;
+    new ViewerState([{ name: '', events, eventCount: 0, digest: '' }], view).cards[0]?.card.summary;
   const follow: typeof countingView.follow = (state, event) =>
     event.type === 'start' ? countingView.follow(state, event) : fail();
   expect(readCard({ ...countingView, follow, createPainter: () => fail })).toBe('2 events');

@@ -106,7 +106,7 @@ export const readSolution = (file: string): string =>
     .replaceAll('../../labs/lab1-rpc/', './');
 
 /** Progress lines, which appear only when a busy machine makes grading slow. */
-const SIGN_OF_LIFE = /^… (still grading|\|).*\n/gm;
+const PROGRESS_LINE = /^… (still grading|\|).*\n/gm;
 
 /** Whether results are cached depends on earlier tests and on the `CI` variable. */
 const CACHED_RESULTS = /^Some results came from the cache.*\n/gm;
@@ -124,7 +124,7 @@ export function collectOutput(child: ChildProcess): Promise<CommandOutput> {
     child.on('close', (code) =>
       resolve({
         code,
-        out: withoutNodeVersion(out.replaceAll(SIGN_OF_LIFE, '').replaceAll(CACHED_RESULTS, '')),
+        out: withoutNodeVersion(out.replaceAll(PROGRESS_LINE, '').replaceAll(CACHED_RESULTS, '')),
       }),
     ),
   );

@@ -38,7 +38,7 @@ const createAbsentCard = (node: NodeId): CardWithStatus => ({
 const FAULTS = ['crash', 'torn', 'pause', 'drop', 'hold', 'tamper', 'bug', 'violation'];
 
 /** The viewer's state: the current run, the selected row and the filter. It doesn't use the DOM. */
-export class RunReading {
+export class ViewerState {
   readonly #runs: readonly RecordedRun[];
   readonly #view: LabView;
   readonly #histories = new Map<number, LoadedRun>();

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { nameEvent, type TraceEvent } from '#harness';
 import type { RecordedRun } from '../../../viewer/run-document.ts';
 import { describeRow } from '../../../viewer/run/describe-row.ts';
-import { RunReading } from '../../../viewer/run/run-reading.ts';
+import { ViewerState } from '../../../viewer/run/viewer-state.ts';
 import { isQuiet } from '../../../viewer/run/rows.ts';
 import { countingView, RecordedTrace } from '../../support/viewer/recorded-run.ts';
 
@@ -22,7 +22,7 @@ function recordExchange(): RecordedTrace {
   return run.at(15).deliver(answered).probe('c', 'knows', null);
 }
 
-function wordsOf({ run, row }: RunReading): string {
+function wordsOf({ run, row }: ViewerState): string {
   const selected = run.rows[row];
   return selected && !isQuiet(selected)
     ? describeRow(run, selected, countingView.labels).words
@@ -30,35 +30,35 @@ function wordsOf({ run, row }: RunReading): string {
 }
 
 test('navigates by row, within a node, and to the other end of a message', () => {
-  const reading = new RunReading([recordRun(recordExchange())], countingView);
-  expect(wordsOf(reading)).toBe('knows');
-  reading.moveBy(-1);
-  expect(wordsOf(reading)).toBe('Answer ← s');
-  reading.moveToOtherEnd();
-  expect(wordsOf(reading)).toBe('saved asked 1');
-  reading.moveAtNode(-1);
-  expect(wordsOf(reading)).toBe('Ask ← c');
-  reading.moveBy(-Infinity);
-  expect(wordsOf(reading)).toBe('c, s: starts');
+  const viewerState = new ViewerState([recordRun(recordExchange())], countingView);
+  expect(wordsOf(viewerState)).toBe('knows');
+  viewerState.moveBy(-1);
+  expect(wordsOf(viewerState)).toBe('Answer ← s');
+  viewerState.moveToOtherEnd();
+  expect(wordsOf(viewerState)).toBe('saved asked 1');
+  viewerState.moveAtNode(-1);
+  expect(wordsOf(viewerState)).toBe('Ask ← c');
+  viewerState.moveBy(-Infinity);
+  expect(wordsOf(viewerState)).toBe('c, s: starts');
 });
 
 test('a node that never started gets a card but no column', () => {
   const run = recordExchange();
   run.lose(run.send('c', 'x', { method: 'Ask' }), 'no-such-node');
-  const reading = new RunReading([recordRun(run)], countingView);
-  expect(reading.run.nodes).toEqual(['c', 's']);
-  expect(reading.cards.at(-1)).toMatchObject({ card: { title: 'x' }, lane: 'absent' });
+  const viewerState = new ViewerState([recordRun(run)], countingView);
+  expect(viewerState.run.nodes).toEqual(['c', 's']);
+  expect(viewerState.cards.at(-1)).toMatchObject({ card: { title: 'x' }, lane: 'absent' });
 });
 
 test('the same event stays selected when others are filtered out', () => {
-  const reading = new RunReading([recordRun(recordExchange())], countingView);
-  reading.search('saved', 1);
-  const { row } = reading;
-  reading.setFilter({ ...reading.filter, hiddenKinds: new Set(['Ask']) });
-  expect(wordsOf(reading)).toBe('saved asked 1');
-  expect(reading.row).toBeLessThan(row);
-  reading.setFilter({ ...reading.filter, hiddenNodes: new Set(['s']) });
-  expect(reading.run.nodes).toEqual(['c']);
+  const viewerState = new ViewerState([recordRun(recordExchange())], countingView);
+  viewerState.search('saved', 1);
+  const { row } = viewerState;
+  viewerState.setFilter({ ...viewerState.filter, hiddenKinds: new Set(['Ask']) });
+  expect(wordsOf(viewerState)).toBe('saved asked 1');
+  expect(viewerState.row).toBeLessThan(row);
+  viewerState.setFilter({ ...viewerState.filter, hiddenNodes: new Set(['s']) });
+  expect(viewerState.run.nodes).toEqual(['c']);
 });
 
 test('a comparison opens at the same event, or at the divergence if that is earlier', () => {
@@ -66,36 +66,36 @@ test('a comparison opens at the same event, or at the divergence if that is earl
   other.events.splice(7);
   const main = { ...recordRun(one), partings: [{ from: 'Reference', event: 7 }] };
   const reference = { ...recordRun(other, 'Reference'), isComparison: true as const };
-  const reading = new RunReading([main, reference], countingView);
-  reading.search('ask', -1);
-  reading.showComparison();
-  expect([reading.runIndex, wordsOf(reading)]).toEqual([1, 'saved asked 1']);
-  reading.showComparison();
-  reading.moveToParting();
-  expect([reading.runIndex, wordsOf(reading)]).toEqual([0, 'Answer ← s']);
+  const viewerState = new ViewerState([main, reference], countingView);
+  viewerState.search('ask', -1);
+  viewerState.showComparison();
+  expect([viewerState.runIndex, wordsOf(viewerState)]).toEqual([1, 'saved asked 1']);
+  viewerState.showComparison();
+  viewerState.moveToParting();
+  expect([viewerState.runIndex, wordsOf(viewerState)]).toEqual([0, 'Answer ← s']);
 });
 
 test('cards show the state after the selected event, anywhere in a long run', () => {
   const run = new RecordedTrace().start('a');
   for (let i = 1; i < 1000; i++) run.at(i).probe('a', 'acts', null);
-  const reading = new RunReading([recordRun(run)], countingView);
-  const readCard = (): string => reading.cards.map(({ card }) => card.summary).join();
+  const viewerState = new ViewerState([recordRun(run)], countingView);
+  const readCard = (): string => viewerState.cards.map(({ card }) => card.summary).join();
   expect(readCard()).toBe('1000 events');
-  reading.select(299);
+  viewerState.select(299);
   expect(readCard()).toBe('300 events');
-  reading.moveBy(-Infinity);
+  viewerState.moveBy(-Infinity);
   expect(readCard()).toBe('1 events');
 });
 
 test('a rule shows its most recent check until it is broken', () => {
   const run = recordExchange().breakRule('saves', 's', [12, 's']);
-  const reading = new RunReading([recordRun(run)], countingView);
-  expect(reading.stateOfRule('saves')).toMatchObject({ isBroken: true });
-  reading.moveBy(-1);
-  const { checked, isBroken } = reading.stateOfRule('saves');
-  expect([reading.run.moments[checked]?.event.type, isBroken]).toEqual(['durable', false]);
-  reading.moveBy(-Infinity);
-  expect(reading.stateOfRule('saves').checked).toBe(-1);
+  const viewerState = new ViewerState([recordRun(run)], countingView);
+  expect(viewerState.stateOfRule('saves')).toMatchObject({ isBroken: true });
+  viewerState.moveBy(-1);
+  const { checked, isBroken } = viewerState.stateOfRule('saves');
+  expect([viewerState.run.moments[checked]?.event.type, isBroken]).toEqual(['durable', false]);
+  viewerState.moveBy(-Infinity);
+  expect(viewerState.stateOfRule('saves').checked).toBe(-1);
 });
 
 test("a run opens at the blamed node's last event in the proof, or else at the violation", () => {
@@ -103,12 +103,12 @@ test("a run opens at the blamed node's last event in the proof, or else at the v
     const run = new RecordedTrace().start('c').start('s');
     for (const [i, node] of ['c', 's', 's', 'c', 's'].entries())
       run.at(i + 1).probe(node, 'acts', null);
-    const reading = new RunReading(
+    const viewerState = new ViewerState(
       [recordRun(run.at(9).breakRule('r', 's', ...proof))],
       countingView,
     );
-    reading.moveToEvidence();
-    return reading.run.rows[reading.row]?.at;
+    viewerState.moveToEvidence();
+    return viewerState.run.rows[viewerState.row]?.at;
   };
   expect(open([1, 'c'], [2, 's'], [3, 's'], [4, 'c'])).toBe(3);
   expect(open([2, 's'], [8, 's'], [9, 's']), 'rows about what has not happened').toBe(2);
@@ -120,20 +120,23 @@ test('a proof row links to an event only if it cites one', () => {
   const row = { at: 1, node: 's', text: 'acts' };
   const proof = [{ ...row, event: nameEvent(run.events[2] as TraceEvent) }, row];
   run.emit({ type: 'violation', rule: 'r', node: 's', text: '', proof });
-  const reading = new RunReading([recordRun(run)], countingView);
-  expect(reading.run.proof.map(({ moment }) => moment)).toEqual([2, -1]);
+  const viewerState = new ViewerState([recordRun(run)], countingView);
+  expect(viewerState.run.proof.map(({ moment }) => moment)).toEqual([2, -1]);
 });
 
 test('proof events and faults are never faded', () => {
   const run = recordExchange().start('x').at(16);
   run.lose(run.send('x', 's', { method: 'Lost' }), 'loss');
   for (let i = 20; i < 60; i++) run.at(i).probe('s', 'acts', null);
-  const reading = new RunReading([recordRun(run.breakRule('saves', 's', [15, 'c']))], countingView);
-  const { proof, moments } = reading.run;
-  expect(reading.past).toBeUndefined();
-  reading.isPastShown = true;
-  reading.moveBy(-Infinity);
-  const isLit = (i: number): boolean => reading.past?.[i] === 1;
+  const viewerState = new ViewerState(
+    [recordRun(run.breakRule('saves', 's', [15, 'c']))],
+    countingView,
+  );
+  const { proof, moments } = viewerState.run;
+  expect(viewerState.past).toBeUndefined();
+  viewerState.isPastShown = true;
+  viewerState.moveBy(-Infinity);
+  const isLit = (i: number): boolean => viewerState.past?.[i] === 1;
   const lost = moments.findLastIndex(({ event }) => event.type === 'send');
   expect([proof[0]?.moment ?? -1, lost, moments.length - 2].map(isLit)).toEqual([
     true,

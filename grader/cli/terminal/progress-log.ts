@@ -9,7 +9,7 @@ const MAX_SILENCE = 20_000;
 const FAILURE_DELAY = 200;
 
 /** Prints periodic progress messages when the output can't be updated in place, as in a CI log. */
-export class SignOfLife {
+export class ProgressLog {
   readonly #timer: NodeJS.Timeout;
   readonly #say: (text: string) => void;
   #failureTimer: NodeJS.Timeout | undefined;
