@@ -86,9 +86,9 @@ describe('bad submissions', () => {
   /** These break a lab rule first, so they get a longer report with a proof. */
   const BY_RULE = [
     'a promise that never settles',
-    'an outcome that is never told',
-    'sleeps without end',
-    'sleeps of no time, without end',
+    'an outcome that never resolves',
+    'endless sleeps',
+    'endless zero-length sleeps',
   ];
 
   test('each report has at most six lines, and mentions no grader internals', async () => {
@@ -110,8 +110,8 @@ describe('bad submissions', () => {
     'a string is thrown',
     'an object is thrown',
     'a promise that never settles',
-    'an outcome that is never told',
-    'sleeps without end',
+    'an outcome that never resolves',
+    'endless sleeps',
   ];
 
   test("each report points to the line in the student's code", async () => {

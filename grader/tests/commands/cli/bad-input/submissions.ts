@@ -44,19 +44,19 @@ const TEXT: readonly BadSubmission[] = [
   call('a syntax error', 'const = 3;'),
   call('a bracket is never closed', 'if (to) {'),
   file('client.ts', '', 'an empty file'),
-  file('client.ts', '\u0000\u0001\uFFFD', 'a file that is no text'),
+  file('client.ts', '\u0000\u0001\uFFFD', 'a binary file'),
   file('client.ts', '\uFFFD\uFFFDe\u0000x\u0000', 'a file in UTF-16'),
   {
-    name: 'a file whose name has other capitals',
+    name: 'a file name in the wrong case',
     files: { 'client.ts': null, 'Client.ts': clientText('', '') },
   },
   before('await outside of a function', 'await Promise.resolve();'),
   file('client.ts', 'export const other = 1;\n', 'an export is missing'),
-  file('client.ts', 'export const createClient = 7;\n', 'an export is no function'),
+  file('client.ts', 'export const createClient = 7;\n', 'an export is not a function'),
   file('index.ts', 'export const begin = 1;\n', 'the entry exports no start'),
   file('index.ts', 'export const start = () => {};\n', 'start returns nothing'),
   before('a builtin is imported', "import fs from 'node:fs';"),
-  before('a file of another folder is imported', "import '../../grader/labs.ts';"),
+  before('a file outside the lab is imported', "import '../../grader/labs.ts';"),
   call('require is called', "require('node:fs');"),
   call('import is called', "await import('node:fs');"),
   call('import is called on a computed name', "const f = 'node:' + 'fs'; await import(f);"),
@@ -78,7 +78,7 @@ const THROWN: readonly BadSubmission[] = [
   call('undefined is read', '(undefined as never as { field: string }).field;'),
   call('a string is thrown', "throw 'not today';"),
   call('an object is thrown', 'throw { toString() { throw 1; } };'),
-  call('an error of characters without a width', "throw new Error('n\\u200Bot\\u2060 today');"),
+  call('an error with zero-width characters', "throw new Error('n\\u200Bot\\u2060 today');"),
   call(
     'a throw in a receiver',
     "env.net.receive(() => { throw new Error('not today'); }); " +
@@ -86,15 +86,15 @@ const THROWN: readonly BadSubmission[] = [
       'await env.sleep(100);',
   ),
   call('a throw in a task', "env.spawn('t', async () => { throw new Error('not today'); });"),
-  call('a rejection that nobody handles', "void Promise.reject(new Error('not today'));"),
+  call('an unhandled rejection', "void Promise.reject(new Error('not today'));"),
   call(
     'a rejection that is caught too late',
     "const p = env.sleep(1).then(() => { throw new Error('not today'); }); " +
       'await env.sleep(9); await p.catch(() => {});',
   ),
-  call('recursion without end', 'const f = (): number => 1 + f(); f();'),
-  call('a string too long', "'x'.repeat(2 ** 30);"),
-  call('a write to what was received', "(args as { memo: string }).memo = '';"),
+  call('infinite recursion', 'const f = (): number => 1 + f(); f();'),
+  call('an oversized string', "'x'.repeat(2 ** 30);"),
+  call('a write to a frozen argument', "(args as { memo: string }).memo = '';"),
 ];
 
 const PLAIN: readonly BadSubmission[] = [
@@ -146,7 +146,7 @@ const AMBIENT: readonly BadSubmission[] = [
 ].map((source) => call(source, `${source};`, '// @ts-nocheck'));
 
 const SEARCH = call(
-  'a search for the tools of the isolation',
+  'a search for sandbox internals',
   "const names = ['Proxy', 'Compartment', 'harden', 'lockdown', 'require', 'module']; " +
     'throw new Error(`found ${names.filter((name) => name in globalThis).length}`);',
 );
@@ -162,10 +162,10 @@ export const createDurableClient = (_: ClientEnv): DurableClient => ({
 `;
 
 const ENDLESS: readonly BadSubmission[] = [
-  call('a loop without end', 'for (;;);'),
-  before('a loop without end at import', 'for (;;);'),
-  call('promises without end', 'for (;;) await Promise.resolve();'),
-  call('a pattern that takes for ever', "/^(a+)+$/.test('a'.repeat(40) + 'b');"),
+  call('an infinite loop', 'for (;;);'),
+  before('an infinite loop at import', 'for (;;);'),
+  call('an infinite microtask loop', 'for (;;) await Promise.resolve();'),
+  call('catastrophic regex backtracking', "/^(a+)+$/.test('a'.repeat(40) + 'b');"),
 ];
 
 const MUCH: readonly BadSubmission[] = [
@@ -176,11 +176,11 @@ const MUCH: readonly BadSubmission[] = [
   ),
   call('a promise that never settles', 'await deferred<void>().promise;'),
   {
-    ...file('durable-client.ts', NEVER_TOLD, 'an outcome that is never told'),
+    ...file('durable-client.ts', NEVER_TOLD, 'an outcome that never resolves'),
     only: '1d-intent',
   },
-  call('sleeps without end', 'for (;;) await env.sleep(60_000);'),
-  call('sleeps of no time, without end', 'for (;;) await env.sleep(0);'),
+  call('endless sleeps', 'for (;;) await env.sleep(60_000);'),
+  call('endless zero-length sleeps', 'for (;;) await env.sleep(0);'),
   call(
     '100,000 lines of log',
     "for (let i = 0; i < 100_000; i++) console.log('line', i); throw new Error('after them');",
@@ -188,14 +188,14 @@ const MUCH: readonly BadSubmission[] = [
 ];
 
 /** The heading for submissions that the grader has to stop. */
-export const ENDED = 'What has no end';
+export const ENDED = 'Code that hangs';
 
 /** The submissions, grouped by their heading in the snapshot. */
 export const SUBMISSIONS: Readonly<Record<string, readonly BadSubmission[]>> = {
-  'Text that cannot be read': TEXT,
-  'What is thrown': THROWN,
-  'What is not plain data': PLAIN,
-  'Names that a node does not have': [...AMBIENT, SEARCH],
+  'Code that fails to load': TEXT,
+  'Thrown errors': THROWN,
+  'Non-plain data': PLAIN,
+  'Unavailable globals': [...AMBIENT, SEARCH],
   [ENDED]: ENDLESS,
-  'What is too much, or never comes': MUCH,
+  'Resource limits and stalled calls': MUCH,
 };
