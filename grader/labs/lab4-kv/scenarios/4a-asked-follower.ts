@@ -27,6 +27,5 @@ export default defineScenario({
     slow.lift();
     nemesis.drop({ ...answers, times: 1 });
     await story.ask('c1', 'n2', pickOperation(story, newer), 3000);
-    await story.settle();
   },
 });

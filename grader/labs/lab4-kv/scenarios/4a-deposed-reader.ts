@@ -37,6 +37,5 @@ export default defineScenario({
     const other = { op: 'cas', key: 'x', expected: 'other', value: story.nextValue() } as const;
     await Promise.all([story.askGet('c1', old), story.ask('c1', old, other)]);
     for (const cut of cuts) cut.lift();
-    await story.settle();
   },
 });

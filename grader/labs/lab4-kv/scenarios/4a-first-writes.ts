@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, varyClusterSize } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['A2'],
@@ -9,7 +9,7 @@ export default defineScenario({
   witnesses: { leader: 'the leader executed three requests' },
   async run(story) {
     story.allowSlowReplies();
-    story.startServers(3);
+    story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2']);
     story.world.declareCalm();
     const leader = await story.waitForLeader();
@@ -27,6 +27,5 @@ export default defineScenario({
     // It refuses the request, or passes it on.
     await story.askPut('c2', follower);
     await story.askGet('c2', leader);
-    await story.settle();
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario, createSplitPuts, type KvStory } from '#kit/lab4';
+import { createSplitPuts, defineScenario, varyClusterSize, type KvStory } from '#kit/lab4';
 import { OVER_256, isNthSeed } from '#kit/wide';
 
 const REQUESTS = 20;
@@ -21,7 +21,7 @@ export default defineScenario({
   witnesses: { together: 'twenty requests were pending at the same time' },
   async run(story) {
     story.allowSlowReplies();
-    story.startServers(3);
+    story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2']);
     story.world.declareCalm();
     const leader = await story.waitForLeader();
@@ -36,6 +36,5 @@ export default defineScenario({
     await Promise.all(Array.from({ length: REQUESTS }, (_, i) => ask(i % 2 === 0 ? 'c1' : 'c2')));
     await story.askGet('c1', leader);
     await sendBurst(story, story.leader() ?? leader);
-    await story.settle();
   },
 });

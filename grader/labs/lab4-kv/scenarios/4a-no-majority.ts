@@ -25,6 +25,5 @@ export default defineScenario({
     if (next === undefined) return;
     await story.askAppend('c2', next);
     await story.askGet('c1', next);
-    await story.settle();
   },
 });

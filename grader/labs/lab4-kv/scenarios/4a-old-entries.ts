@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, varyClusterSize } from '#kit/lab4';
 
 const WRITES = 6;
 
@@ -11,7 +11,7 @@ export default defineScenario({
   witnesses: { again: 'a former leader was reelected after a restart and received requests' },
   async run(story) {
     story.allowSlowReplies();
-    const servers = story.startServers(3);
+    const servers = story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;
     for (let i = 0; i < WRITES; i++) await story.askAppend('c1', 'n1');
@@ -23,6 +23,5 @@ export default defineScenario({
     story.witness('again');
     await Promise.all([story.askAppend('c2', 'n1'), story.askGet('c1', 'n1')]);
     await story.askAppend('c2', 'n1');
-    await story.settle();
   },
 });

@@ -26,6 +26,7 @@ export default defineScenario({
   title: "each operation returns the key's previous value.",
   note: '17-consistency#the-operations',
   shape: 'story',
+  finalCheck: { skip: 'Step A1 has no servers, and every result is checked as it returns.' },
   witnesses: { all: 'all operations were answered' },
   async run(story) {
     story.startStore('s1');

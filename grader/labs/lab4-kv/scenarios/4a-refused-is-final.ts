@@ -32,6 +32,5 @@ export default defineScenario({
     story.witness('later', story.lastApplied(next) > before + 1);
     cut.end();
     await waiting;
-    await story.settle();
   },
 });

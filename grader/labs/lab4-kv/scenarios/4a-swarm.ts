@@ -36,10 +36,8 @@ export default defineScenario({
       const operation = operations.draw();
       operations.noteOutcome(operation, await story.ask(client, server, operation, 2500));
     };
-    const asked: Promise<void>[] = [];
     const askWhile = async (isBusy: () => boolean): Promise<void> => {
-      for (; isBusy(); await story.sleep(dice.between(0, 40)))
-        asked.push(ask(dice.pick(story.clientIds)));
+      for (; isBusy(); await story.sleep(dice.between(0, 40))) void ask(dice.pick(story.clientIds));
     };
     await askWhile(() => story.now() < until);
     const [only] = leaders;
@@ -48,8 +46,5 @@ export default defineScenario({
       story.nemesis.beginFault({ kind: 'halves', groups: [[only], story.otherServers(only)] });
       await askWhile(() => leaders.size === 1 && story.now() < until + 4000);
     }
-    await story.healCluster();
-    await Promise.all(asked);
-    await story.settle();
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario, matchClientReplies } from '#kit/lab4';
+import { defineScenario, matchClientReplies, varyClusterSize } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['B2'],
@@ -8,7 +8,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { restarted: 'a clerk wrote after its node had restarted' },
   async run(story) {
-    story.startServers(3);
+    story.startServers(varyClusterSize(story));
     story.startClients(['c1'], 2);
     story.startClients(['c2']);
     await story.waitForLeader();
@@ -30,6 +30,5 @@ export default defineScenario({
     await story.put('c2', { within: 400 });
     unheard.lift();
     await story.put('c2');
-    await story.settle('c2');
   },
 });

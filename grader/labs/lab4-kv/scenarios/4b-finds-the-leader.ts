@@ -21,7 +21,6 @@ export default defineScenario({
     story.crash(second);
     for (let i = 0; i < 16; i++) await story.append('c1');
     story.witness('another', story.leader() !== second && story.leader() !== undefined);
-    await story.compareCopies();
   },
 });
 

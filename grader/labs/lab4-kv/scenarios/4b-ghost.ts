@@ -1,4 +1,4 @@
-import { defineScenario, pickOperation, standStill } from '#kit/lab4';
+import { defineScenario, pickOperation, standStill, varyClusterSize } from '#kit/lab4';
 import { drawCount, OVER_256, isNthSeed, seedNumber } from '#kit/wide';
 
 export default defineScenario({
@@ -10,7 +10,7 @@ export default defineScenario({
   witnesses: { late: 'a duplicate request reached the leader after at least three later calls' },
   async run(story) {
     const { dice } = story;
-    const servers = story.startServers(3);
+    const servers = story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2']);
     const leader = (await story.waitForLeader()) ?? 'n1';
     // Most mistakes need no long run. The first seed shows them in one that is quick to shrink.
@@ -38,6 +38,5 @@ export default defineScenario({
     copy.release();
     await story.sleep(100);
     await story.append('c1');
-    await story.settle('c2');
   },
 });

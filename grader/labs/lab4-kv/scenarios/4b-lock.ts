@@ -1,4 +1,9 @@
-import { defineScenario, matchClientReplies, matchClientRequests } from '#kit/lab4';
+import {
+  defineScenario,
+  matchClientReplies,
+  matchClientRequests,
+  varyClusterSize,
+} from '#kit/lab4';
 
 export default defineScenario({
   steps: ['B3'],
@@ -8,7 +13,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { lost: 'the reply to the client that took the lock was lost' },
   async run(story) {
-    story.startServers(3);
+    story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2']);
     await story.waitForLeader();
     await story.get('c1', { key: 'lock' });
@@ -30,6 +35,5 @@ export default defineScenario({
     copy.release();
     await story.sleep(50);
     await story.cas('c2', null, 'c2.again.', { key: 'lock' });
-    await story.settle('c2');
   },
 });

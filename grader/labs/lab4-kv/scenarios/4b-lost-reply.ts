@@ -1,4 +1,10 @@
-import { defineScenario, matchClientReplies, pickOperation, useSessionsAlone } from '#kit/lab4';
+import {
+  defineScenario,
+  matchClientReplies,
+  pickOperation,
+  useSessionsAlone,
+  varyClusterSize,
+} from '#kit/lab4';
 
 export default defineScenario({
   steps: ['B3'],
@@ -10,7 +16,7 @@ export default defineScenario({
   witnesses: { lost: 'the reply to an executed operation was lost' },
   async run(story) {
     await useSessionsAlone(story);
-    story.startServers(3);
+    story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2']);
     await story.waitForLeader();
     await story.append('c1');
@@ -24,6 +30,5 @@ export default defineScenario({
     await story.append('c2');
     loss.lift();
     await repeated;
-    await story.settle('c2');
   },
 });

@@ -36,7 +36,6 @@ export default defineScenario({
     // No server has seen the number of its first call.
     await story.put('c3');
     await callDuringOutage(story);
-    await story.settle('c4');
   },
 });
 

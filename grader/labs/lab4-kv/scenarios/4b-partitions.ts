@@ -18,7 +18,7 @@ export default defineScenario({
       const { kind, method } = message as { kind?: string; method?: string };
       if (kind === 'rpc' && method === 'ClientRequest') asked.set(node, at);
     });
-    const traffic = runTraffic(story, { gap: dice.between(10, 30), until: BUSY, within: 1500 });
+    void runTraffic(story, { gap: dice.between(10, 30), until: BUSY, within: 1500 });
     while (story.now() < BUSY - 500) {
       const leader = await story.waitForLeader();
       if (leader === undefined) break;
@@ -41,6 +41,5 @@ export default defineScenario({
       cut.end();
       await story.sleep(dice.between(50, 300));
     }
-    await story.settle('c1', traffic);
   },
 });

@@ -39,9 +39,6 @@ export default defineScenario({
     const gap = dice.between(10, 30);
     const hasAnswers = watchAnswers(story);
     const rounds = { length: BUSY, isDone: () => hasCrashedWhileReplying || hasAnswers() };
-    const { traffic } = await runRounds(story, rounds, ({ until }) =>
-      runTraffic(story, { clerks: 2, gap, until }),
-    );
-    await story.settle('c1', traffic);
+    await runRounds(story, rounds, ({ until }) => runTraffic(story, { clerks: 2, gap, until }));
   },
 });

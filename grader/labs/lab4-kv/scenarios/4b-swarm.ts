@@ -37,7 +37,7 @@ export default defineScenario({
       latency: { kind: 'uniform', min: 0.5, max: dice.between(2, 8) },
       reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 800 } },
     });
-    const { traffic } = await runRounds(story, { length: BUSY, isDone }, async (round) => {
+    await runRounds(story, { length: BUSY, isDone }, async (round) => {
       const { until } = round;
       void isolateLeaders(story, until);
       const run = followRun(story, { for: BUSY });
@@ -55,6 +55,5 @@ export default defineScenario({
         within: 800,
       });
     });
-    await story.settle('c1', traffic);
   },
 });

@@ -26,6 +26,5 @@ export default defineScenario({
     story.crash('n1');
     await repeated;
     await story.append('c2');
-    await story.settle('c2');
   },
 });

@@ -57,6 +57,5 @@ export default defineScenario({
     copy.release();
     await story.sleep(50);
     await story.append('c2');
-    await story.settle('c2');
   },
 });

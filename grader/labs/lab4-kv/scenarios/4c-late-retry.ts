@@ -1,4 +1,10 @@
-import { defineScenario, matchClientReplies, pickOperation, writeUntilSnapshot } from '#kit/lab4';
+import {
+  defineScenario,
+  matchClientReplies,
+  pickOperation,
+  varyClusterSize,
+  writeUntilSnapshot,
+} from '#kit/lab4';
 
 export default defineScenario({
   steps: ['C2'],
@@ -9,7 +15,7 @@ export default defineScenario({
   witnesses: { answered: 'a request was retried after all servers had restarted from snapshots' },
   async run(story) {
     const { nemesis } = story;
-    const servers = story.startServers(3);
+    const servers = story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2', 'c3', 'c4']);
     await story.waitForLeader();
     // So the first answer is an empty text, which is not nothing.
@@ -37,6 +43,5 @@ export default defineScenario({
     mute.end();
     await repeated;
     story.witness('answered', restored.size === servers.length);
-    await story.settle('c2');
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario, useSessionsAlone, type KvStory } from '#kit/lab4';
+import { defineScenario, useSessionsAlone, varyClusterSize, type KvStory } from '#kit/lab4';
 import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
 
 const CLERKS = 46;
@@ -19,7 +19,7 @@ export default defineScenario({
   witnesses: { all: 'every clerk made two calls' },
   async run(story) {
     await useSessionsAlone(story, { opens: CLERKS });
-    story.startServers(3);
+    story.startServers(varyClusterSize(story));
     story.startClients(['c1'], CLERKS);
     await story.waitForLeader();
     for (let clerk = 0; clerk < CLERKS; clerk++) await story.put('c1', { clerk });
@@ -27,6 +27,5 @@ export default defineScenario({
     for (let clerk = CLERKS - 1; clerk >= 0; clerk--) await story.put('c1', { clerk });
     story.witness('all');
     if (isNthSeed(story, 2)) await registerHundreds(story);
-    await story.settle('c1');
   },
 });

@@ -53,6 +53,5 @@ export default defineScenario({
     if (!(await story.makeLeader('n1'))) return;
     story.witness('again');
     await story.append('c4');
-    await story.settle('c3');
   },
 });

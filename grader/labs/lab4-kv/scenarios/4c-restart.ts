@@ -5,6 +5,7 @@ import {
   drawStoreKeys,
   ensureSnapshot,
   OperationDice,
+  varyClusterSize,
   watchCopies,
   type KvStory,
 } from '#kit/lab4';
@@ -31,7 +32,7 @@ export default defineScenario({
   witnesses: { restored: 'a server restarted from a snapshot' },
   async run(story) {
     story.allowSlowReplies();
-    const servers = story.startServers(3);
+    const servers = story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2', 'c3', 'c4']);
     story.on('probe', ({ name }) => {
       if (name === 'restore') story.witness('restored');
@@ -57,7 +58,5 @@ export default defineScenario({
     // It asks for a name now, and must not get that of another clerk.
     await story.append('c4');
     await story.append('c3');
-    // Hundreds of reads would cost much, and `watchCopies` has looked at every key.
-    await story.settle(isNthSeed(story, 2) ? undefined : 'c1');
   },
 });

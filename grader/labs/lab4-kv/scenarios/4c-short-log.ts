@@ -33,6 +33,5 @@ export default defineScenario({
     });
     cut.end();
     await write('c1', 'other');
-    await story.settle('c2');
   },
 });

@@ -31,11 +31,10 @@ export default defineScenario({
     const operations = new OperationDice(story, drawStoreKeys(dice, 4));
     const gap = dice.between(8, 16);
     const rounds = { length: BUSY, isDone: () => isSnapshotSettled(story) };
-    const { traffic } = await runRounds(story, rounds, ({ until, schedule }) => {
+    await runRounds(story, rounds, ({ until, schedule }) => {
       schedule((seed, span) => generateStorm(seed, { victims: servers, ...span }));
       return runWideClerks(story, { operations, clerks: 2, gap, until, within: 10_000 });
     });
     if (!story.witnessed.has('restored')) restartFromSnapshot(story);
-    await story.settle('c1', traffic);
   },
 });

@@ -43,7 +43,7 @@ export default defineScenario({
     watchCopies(story);
     const clients = story.clientIds;
     const rounds = { length: BUSY, isDone: () => isSnapshotSettled(story) };
-    const { traffic } = await runRounds(story, rounds, ({ until, schedule }) => {
+    await runRounds(story, rounds, ({ until, schedule }) => {
       const run = followRun(story, { for: until - story.now() });
       const choice = dice.uniform();
       const nodes = [...servers, ...clients];
@@ -71,6 +71,5 @@ export default defineScenario({
       return calls;
     });
     if (!story.witnessed.has('restored')) restartFromSnapshot(story);
-    await story.settle('c1', traffic);
   },
 });

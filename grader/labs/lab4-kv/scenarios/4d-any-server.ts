@@ -43,6 +43,5 @@ export default defineScenario({
     // Now no server can tell an index. The read gets a reply all the same.
     story.crash(story.leader() ?? 'n1');
     await story.askGet('c1', story.serversUp()[0] ?? 'n2', 4000);
-    await story.settle();
   },
 });

@@ -26,6 +26,5 @@ export default defineScenario({
     await story.waitForRequests(dice.between(0, 900));
     cut.end();
     await read;
-    await story.settle('c2');
   },
 });

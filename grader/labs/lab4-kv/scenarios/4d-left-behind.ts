@@ -34,7 +34,6 @@ export default defineScenario({
     await story.healCluster();
     await story.sleep(300);
     for (const server of servers) await story.askGet('c1', server);
-    await story.settle();
   },
 });
 

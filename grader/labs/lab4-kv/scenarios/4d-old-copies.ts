@@ -61,7 +61,6 @@ export default defineScenario({
       await Promise.all(CLIENTS.map((client) => story.put(client, { key: 'crowd' })));
     }
     for (let i = 0; i < 2; i++) await readAll(CLIENTS, key, 1300);
-    await story.settle('c1');
   },
 });
 

@@ -49,6 +49,5 @@ export default defineScenario({
     nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
     await story.put('c1');
     await readAtN3();
-    await story.settle('c1');
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, varyClusterSize } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['D1'],
@@ -11,7 +11,7 @@ export default defineScenario({
   witnesses: { answered: 'the leader answered fifty reads' },
   async run(story) {
     story.allowSlowReplies();
-    story.startReadIndexServers(3);
+    story.startReadIndexServers(varyClusterSize(story));
     story.startClients(['c1', 'c2']);
     story.world.declareCalm();
     const leader = await story.waitForLeader();
@@ -21,6 +21,5 @@ export default defineScenario({
     for (let i = 0; i < 50; i++)
       if ((await story.askGet('c2', leader))?.status === 'ok') answered++;
     story.witness('answered', answered === 50);
-    await story.settle();
   },
 });

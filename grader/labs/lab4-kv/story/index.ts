@@ -2,11 +2,14 @@
 import { findMissingField } from '../rules/wire/wire-rules.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
+import { hasFinalCheck, lastStepOf } from '../../../kit/scenario.ts';
 import { lab4Rules } from '../rules/index.ts';
 import { createKvBoot } from './boot.ts';
 import { KvStory } from './kv-story.ts';
 import { findStates, lowerLayer } from './find-states.ts';
 import { createMessageNamer, labels } from './labels.ts';
+import { runFinalCheck } from './final-check.ts';
+import { keepLateRequests } from './setup.ts';
 
 export { clerkRules } from '../rules/progress/clerk-rules.ts';
 export { commitRules } from '../rules/log/commit-rules.ts';
@@ -19,6 +22,13 @@ export { ruleTexts as kvRuleTexts } from '../rules/rule-texts.ts';
 export { sessionRules } from '../rules/sessions/session-rules.ts';
 export { wireMonitor } from '../rules/wire/wire-rules.ts';
 export { createRaftWatcher } from './boot.ts';
+export {
+  RECOVERY_RULES,
+  watchRecovery,
+  type FindOwners,
+} from '../rules/progress/recovery-rules.ts';
+export { askUntilAnswered, endFaults, putUntilAnswered, waitForCatchUp } from './check-store.ts';
+export { deliverLateRequests, keepLateRequests, varyClusterSize, varyRecovery } from './setup.ts';
 export { StoreClient } from './crash-test-client.ts';
 export { createClientView } from './client-view.ts';
 export {
@@ -66,6 +76,7 @@ export {
   runWideClerks,
   sendCrowd,
   unlessCrashed,
+  varyOperation,
 } from './wide-traffic.ts';
 export {
   matchClientReplies,
@@ -82,7 +93,14 @@ export const defineScenario = createDefineScenario<KvStory>();
 
 export const kit: LabKit = {
   rules: lab4Rules,
-  createStory: (world, { witnesses }, program) => new KvStory(world, witnesses, program),
+  createStory(world, scenario, program) {
+    const story = new KvStory(world, scenario.witnesses, program);
+    const step = lastStepOf(scenario);
+    // Step C1's snapshots need not include the sessions yet.
+    if (hasFinalCheck(scenario) && step >= 'B3' && step !== 'C1') keepLateRequests(story);
+    return story;
+  },
+  runFinalCheck,
   createBoot: createKvBoot,
   createMessageNamer,
   findMissingField,

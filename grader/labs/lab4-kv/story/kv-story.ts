@@ -26,7 +26,7 @@ import { operationsIn, parseClientReply, parseClientRequest } from './wire.ts';
 /** The default timeout of `ask`. */
 const REPLY_TIMEOUT: Millis = 1000;
 /** The contract gives a server 2 seconds to reply. */
-const MAX_REPLY_TIME: Millis = 2100;
+export const MAX_REPLY_TIME: Millis = 2100;
 /** On a calm network, a call takes at most 6 seconds, and so does a move in Lab 5. */
 const MAX_PROGRESS_TIME: Millis = 6500;
 
@@ -42,6 +42,14 @@ export class KvStory extends RaftStory {
   protected readonly defaultKey: Key = 'x';
   #replyTimeout: Millis = REPLY_TIMEOUT;
   #clientIds: readonly NodeId[] = [];
+  /** For each client that has clerks: those whose last call failed, with that call's key. */
+  readonly #failedCalls = new Map<NodeId, Map<number, Key>>();
+  /** @internal The servers that have appended a command to their logs as leaders. */
+  readonly proposers = new Set<NodeId>();
+  /** @internal Whether the servers came from `startReadIndexServers`. */
+  hasReadIndex = false;
+  /** @internal When the background traffic starts its last calls. */
+  trafficEndsAt: Millis = 0;
   readonly #keys = new Set<Key>();
   #values = 0;
   readonly #crashes = new Map<NodeId, Promise<undefined>>();
@@ -57,6 +65,7 @@ export class KvStory extends RaftStory {
   constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
     super(world, witnesses, program);
     this.world.observe((event) => this.#observeRequests(event));
+    this.onProposal(({ node }) => void this.proposers.add(node));
   }
 
   #observeRequests(event: TraceEvent): void {
@@ -84,6 +93,7 @@ export class KvStory extends RaftStory {
   /** Part D: starts servers whose reads bypass the log. */
   startReadIndexServers(count: number): readonly NodeId[] {
     const options: ServerOptions & Pick<NodeOptions, 'readIndex'> = { readIndex: true };
+    this.hasReadIndex = true;
     return this.startServers(count, options);
   }
 
@@ -96,6 +106,17 @@ export class KvStory extends RaftStory {
   startClients(ids: readonly NodeId[], clerks = 1): void {
     this.#clientIds = [...this.#clientIds, ...ids];
     for (const id of ids) this.startNode(id, this.clientRole(clerks));
+    if (clerks > 0) for (const id of ids) this.#failedCalls.set(id, new Map());
+  }
+
+  /** @internal Whether a client was started with at least one clerk. */
+  hasClerk(client: NodeId): boolean {
+    return this.#failedCalls.has(client);
+  }
+
+  /** @internal The last call of each of a client's clerks, if it returned `unknown`. */
+  listFailedCalls(client: NodeId): { readonly clerk: number; readonly key: Key }[] {
+    return [...(this.#failedCalls.get(client) ?? [])].map(([clerk, key]) => ({ clerk, key }));
   }
 
   /** What is said of a client. */
@@ -133,6 +154,8 @@ export class KvStory extends RaftStory {
     const options = { ...(within !== undefined && { within }), ...(read && { read }) };
     const method = 'call' satisfies keyof Application;
     const outcome = await this.askClerk(client, [operation.key], method, clerk, operation, options);
+    if ((outcome as Outcome | null)?.status === 'ok') this.#failedCalls.get(client)?.delete(clerk);
+    else this.#failedCalls.get(client)?.set(clerk, operation.key);
     return outcome as Outcome;
   }
 
@@ -297,13 +320,26 @@ export class KvStory extends RaftStory {
   async settle(reader?: NodeId, traffic?: Promise<unknown>): Promise<void> {
     await this.healCluster();
     await traffic;
-    await this.until(() => !this.#calls.isAnyOpen, 12_000);
+    await this.waitForCalls();
     if (reader !== undefined) for (const key of this.#keys) await this.get(reader, { key });
     await this.sleep(200);
-    // A rule gives a server 2 seconds for a reply, even if the client has stopped waiting.
-    if (this.#unanswered.size > 0)
-      await this.until(() => this.#unanswered.size === 0, MAX_REPLY_TIME);
+    if (this.#unanswered.size > 0) await this.waitForReplies();
     await this.compareCopies();
+  }
+
+  /** @internal Waits for the background traffic to end, unless that takes too long. */
+  waitForTraffic(): Promise<void> {
+    return this.sleep(Math.min(MAX_PROGRESS_TIME, Math.max(0, this.trafficEndsAt - this.now())));
+  }
+
+  /** @internal Waits for the clerks' pending calls, for longer than the rules allow. */
+  waitForCalls(): Promise<boolean> {
+    return this.until(() => !this.#calls.isAnyOpen, 12_000);
+  }
+
+  /** @internal A rule gives a server 2 seconds to reply, even if the client has stopped waiting. */
+  waitForReplies(): Promise<boolean> {
+    return this.until(() => this.#unanswered.size === 0, MAX_REPLY_TIME);
   }
 
   /** Asks each server that is up what its own copy holds. A rule compares what they return. */

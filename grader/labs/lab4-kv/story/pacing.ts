@@ -1,6 +1,7 @@
 /** Helpers that let a built-in scenario adapt to a slow or a chatty program. */
 import type { FaultPlan, Millis, NodeId } from '#harness';
 import { lastIndexOnDisk, snapshotIndexOnDisk } from '#kit/lab3';
+import { sleepThroughFaults } from '../../../kit/bare-majority.ts';
 import type { KvStory } from './kv-story.ts';
 import { writeUntilSnapshot } from './wide-faults.ts';
 import { OperationDice, runWideClerks } from './wide-traffic.ts';
@@ -27,7 +28,8 @@ export function watchAnswers(story: KvStory, enough = 30): () => boolean {
 
 /**
  * Repeats a round of faults and calls until `isDone`, so a slow program faces faults for longer.
- * `start` resolves when the round's calls have ended. Pass the returned `traffic` to `settle`.
+ * `start` resolves when the round's calls have ended, and the returned `traffic` when all have.
+ * If the setup varies, the last round ends in the middle of its faults on some seeds.
  */
 export async function runRounds(
   story: KvStory,
@@ -49,6 +51,10 @@ export async function runRounds(
       story.nemesis.schedulePlan(plan.map((fault) => ({ ...fault, id: fault.id + suffix })));
     };
     started.push(start({ until, schedule }));
+    if (story.variesSetup) {
+      await sleepThroughFaults(story, Math.max(0, until - story.now()));
+      if (isDone()) break;
+    }
     await story.sleep(Math.max(0, until - story.now()));
   }
   return { traffic: Promise.all(started) };

@@ -26,6 +26,7 @@ export async function runTraffic(story: KvStory, traffic: Traffic): Promise<void
 /** All clients call until then. Resolves when the last call has ended. */
 export async function runClerks(story: KvStory, traffic: Traffic): Promise<void> {
   const { clerks = 1, gap, until, within, keys = ['x'], sessionReads = 0 } = traffic;
+  story.trafficEndsAt = Math.max(story.trafficEndsAt, until + 2 * gap);
   /** Without session reads nothing is drawn, so that older seeds keep their runs. */
   const drawRead = (options: StoryCall): StoryCall =>
     sessionReads > 0 && story.dice.chance(sessionReads) ? { ...options, read: 'session' } : options;

@@ -41,8 +41,12 @@ export const createLongestValue = (story: KvStory, key: Key): Operation[] =>
  * Returns an append, put, get, cas or delete on 'x'; consecutive seeds cover all five. The cas
  * expects `current`.
  */
-export function pickOperation(story: KvStory, current: Value, offset = 0): Operation {
-  const [key, value] = ['x', story.nextValue()];
+export const pickOperation = (story: KvStory, current: Value, offset = 0): Operation =>
+  varyOperation(story, 'x', current, offset);
+
+/** Like `pickOperation`, for any key. */
+export function varyOperation(story: KvStory, key: Key, current: Value, offset = 0): Operation {
+  const value = story.nextValue();
   const operations: readonly Operation[] = [
     { op: 'put', key, value: null },
     { op: 'append', key, value },
@@ -136,6 +140,7 @@ export async function unlessCrashed<T>(
 export async function runWideClerks(story: KvStory, traffic: WideTraffic): Promise<void> {
   const { dice } = story;
   const { operations, clerks = 1, gap, until, within, reads, sessionReads = 0 } = traffic;
+  story.trafficEndsAt = Math.max(story.trafficEndsAt, until + 2 * gap);
   const work = async (client: NodeId, clerk: number): Promise<void> => {
     while (story.now() < until) {
       await story.sleep(dice.between(0, 2 * gap));

@@ -20,12 +20,25 @@ export type Leader = {
 export class ClusterQuiet extends QuietPeriodTracker {
   #leader: Leader | undefined;
   #highestTerm = 0;
+  readonly #facts: RunFacts;
 
   constructor(facts: RunFacts) {
-    super(() => {
-      const up = facts.servers.filter((id) => facts.world.nodes.get(id)?.isAwake).length;
+    super((minority) => {
+      const connected = facts.servers.filter((id) => !minority.has(id));
+      const up = connected.filter((id) => facts.world.nodes.get(id)?.isAwake).length;
       return up * 2 > facts.servers.length;
     });
+    this.#facts = facts;
+  }
+
+  /** This lab's time limits assume that no server is isolated. */
+  override get since(): Millis | undefined {
+    return this.#facts.servers.some((id) => this.minority.has(id)) ? undefined : super.since;
+  }
+
+  /** Like `since`, but a bare majority is enough. */
+  get majoritySince(): Millis | undefined {
+    return super.since;
   }
 
   override observe(event: TraceEvent): void {

@@ -1,0 +1,178 @@
+/** Judges the final check: once the faults have ended, `unknown` is no longer an answer. */
+import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
+import type { Key, Operation } from '../../../../../labs/lab4-kv/types.ts';
+import type { Monitor } from '../../../../kit/monitor.ts';
+import { cite, formatMs, isFields, proof } from '../../../../kit/values.ts';
+import { formatKey, formatOperation } from '../../story/labels.ts';
+import { parseClientReply } from '../../story/wire.ts';
+import type { RuleContext } from '../rule-texts.ts';
+
+export const RECOVERY_RULES = ['store-recovers', 'clerk-recovers'] as const;
+type Context = RuleContext<typeof RECOVERY_RULES>;
+
+/** Returns the running servers that must serve a key, if any, and the time of their last fault. */
+export type FindOwners = (
+  key: Key,
+) => { readonly servers: readonly NodeId[]; readonly since: Millis } | undefined;
+
+/** An expired session explains one `unknown`. A late duplicate or a slow reply may explain two. */
+export const MAX_UNKNOWN_CALLS = 3;
+const MAX_CALL_TIME: Millis = 6000;
+const MAX_REPLY_TIME: Millis = 2000;
+/** One failure per server could be due to a change of leader. */
+const MIN_FAILURES_PER_SERVER = 2;
+
+/** An `ask` or a `call`. Both take a target (a server or a clerk) and then an operation. */
+type Attempt = {
+  readonly invoked: EventOf<'invoke'>;
+  readonly target: string;
+  readonly operation: Operation;
+};
+type EndedAttempt = Attempt & { readonly returned: EventOf<'return'>; readonly status: unknown };
+
+export const watchRecovery = (context: Context, findOwners: FindOwners): Monitor =>
+  new RecoveryRules(context, findOwners);
+
+class RecoveryRules implements Monitor {
+  readonly #context: Context;
+  readonly #findOwners: FindOwners;
+  /** By call number. */
+  readonly #pending = new Map<number, Attempt>();
+  /** The failed reads of each key since its last successful read, and the same for writes. */
+  readonly #failedRequests = new Map<string, readonly EndedAttempt[]>();
+  /** When each client last received `session-expired`. */
+  readonly #expiries = new Map<NodeId, EventOf<'deliver'>>();
+  /** The latest calls, as long as they all failed and came from the same clerk. */
+  #failedCalls: readonly EndedAttempt[] = [];
+  #isolations = 0;
+
+  constructor(context: Context, findOwners: FindOwners) {
+    this.#context = context;
+    this.#findOwners = findOwners;
+  }
+
+  observe(event: TraceEvent): void {
+    if (event.type === 'invoke') this.#observeInvoke(event);
+    else if (event.type === 'return') this.#observeReturn(event);
+    else if (event.type === 'crash') this.#forget(({ invoked }) => invoked.node === event.node);
+    else if (event.type === 'fault' && event.kind === 'isolate')
+      this.#isolations += event.phase === 'begin' ? 1 : -1;
+    else if (event.type === 'deliver' && !event.late) {
+      const status = parseClientReply(event.message)?.reply.status;
+      if (status === 'session-expired') this.#expiries.set(event.node, event);
+    }
+  }
+
+  #forget(isAbandoned: (attempt: Attempt) => boolean): void {
+    for (const [call, attempt] of this.#pending)
+      if (isAbandoned(attempt)) this.#pending.delete(call);
+  }
+
+  #observeInvoke(invoked: EventOf<'invoke'>): void {
+    const { method, args, node } = invoked;
+    if (method !== 'ask' && method !== 'call') return;
+    const [target, operation] = args as unknown as [NodeId | number, Operation];
+    const attempt = { invoked, target: `${target}`, operation };
+    if (method === 'call') {
+      // A shrunk run may call a clerk that is still busy. Its earlier call may then never end.
+      this.#forget((other) => isSameTarget(other, attempt));
+      const expiry = this.#expiries.get(node);
+      if (expiry) this.#context.after(MAX_CALL_TIME, () => this.#checkPending(attempt, expiry));
+    }
+    this.#pending.set(invoked.call, attempt);
+  }
+
+  #observeReturn(returned: EventOf<'return'>): void {
+    const attempt = this.#pending.get(returned.call);
+    if (!attempt) return;
+    this.#pending.delete(returned.call);
+    const status = isFields(returned.value) ? returned.value['status'] : undefined;
+    if (returned.method === 'ask') this.#checkRequest({ ...attempt, returned, status });
+    else this.#checkCall({ ...attempt, returned, status });
+  }
+
+  // ---- store-recovers ----
+
+  #checkRequest(request: EndedAttempt): void {
+    const { operation, status, invoked, returned } = request;
+    const kind = operation.op === 'get' ? 'read' : 'write';
+    const id = `${kind} ${operation.key}`;
+    if (status === 'ok') return void this.#failedRequests.delete(id);
+    const owners = this.#findOwners(operation.key);
+    if (!owners || (status === undefined && returned.at - invoked.at < MAX_REPLY_TIME)) return;
+    const failed = [...(this.#failedRequests.get(id) ?? []), request].filter(
+      (one) => one.invoked.at >= owners.since + MAX_CALL_TIME,
+    );
+    this.#failedRequests.set(id, failed);
+    const byServer = owners.servers.map((server) => failed.filter((one) => one.target === server));
+    if (byServer.some(({ length }) => length < MIN_FAILURES_PER_SERVER)) return;
+    const latest = failed.filter((one) => byServer.some((all) => all.at(-1) === one));
+    const blamed = latest.find((one) => one.status !== 'not-leader') ?? latest[0];
+    if (!blamed) return;
+    const text =
+      `No server executes a ${kind} of key ${formatKey(operation.key)}, although a majority has ` +
+      `been connected for ${formatMs(returned.at - owners.since)}: ` +
+      `${latest.map(describeFailure).join(', ')}. The limit is ${formatMs(MAX_CALL_TIME)}.`;
+    const evidence = latest.map((one) =>
+      cite(one.returned, `${formatOperation(one.operation)} fails: ${describeFailure(one)}`),
+    );
+    this.#context.report('store-recovers', blamed.target, text, evidence);
+  }
+
+  // ---- clerk-recovers ----
+
+  /** A clerk may spend seconds on each isolated server, so its limit needs a whole network. */
+  #findCalmSince(key: Key): Millis | undefined {
+    return this.#isolations > 0 ? undefined : this.#findOwners(key)?.since;
+  }
+
+  /** Covers the calls after an expiry, which `calls-succeed` exempts. */
+  #checkPending(call: Attempt, expiry: EventOf<'deliver'>): void {
+    const { invoked, operation } = call;
+    const { node } = invoked;
+    // A newer expiry may belong to this call, which then can't succeed.
+    if (!this.#pending.has(invoked.call) || this.#expiries.get(node) !== expiry) return;
+    const now = this.#context.now();
+    const remaining = (this.#findCalmSince(operation.key) ?? now) + MAX_CALL_TIME - now;
+    if (remaining > 0.01)
+      return this.#context.after(remaining, () => this.#checkPending(call, expiry));
+    const text =
+      `${node} received session-expired, and its later ${formatOperation(operation)} has been ` +
+      `pending for ${formatMs(now - invoked.at)}. Without faults, the limit is ` +
+      `${formatMs(MAX_CALL_TIME)}.`;
+    this.#context.report('clerk-recovers', node, text, [
+      cite(expiry, `receives session-expired from ${expiry.from}`),
+      cite(invoked, `calls ${formatOperation(operation)}`),
+      proof(now, node, 'the call is still pending'),
+    ]);
+  }
+
+  #checkCall(call: EndedAttempt): void {
+    const { invoked, operation, status, target } = call;
+    const { within = Infinity } = invoked.args[2] as { readonly within?: Millis };
+    // Other clerks' calls could evict each new session.
+    if (status === 'ok' || within < MAX_CALL_TIME || this.#pending.size > 0) {
+      this.#failedCalls = [];
+      return;
+    }
+    const since = this.#findCalmSince(operation.key) ?? Infinity;
+    this.#failedCalls = [...this.#failedCalls, call].filter(
+      (one) =>
+        isSameTarget(one, call) && one.operation.key === operation.key && one.invoked.at >= since,
+    );
+    if (this.#failedCalls.length < MAX_UNKNOWN_CALLS) return;
+    const text =
+      `${invoked.node}'s clerk ${target} returned unknown ${MAX_UNKNOWN_CALLS} times in a row, ` +
+      'although there were no faults and no other calls.';
+    const evidence = this.#failedCalls.map((one) =>
+      cite(one.returned, `${formatOperation(one.operation)} returns unknown`),
+    );
+    this.#context.report('clerk-recovers', invoked.node, text, evidence);
+  }
+}
+
+const isSameTarget = (a: Attempt, b: Attempt): boolean =>
+  a.invoked.node === b.invoked.node && a.target === b.target;
+
+const describeFailure = ({ target, status }: EndedAttempt): string =>
+  typeof status === 'string' ? `${target} replied ${status}` : `${target} did not reply`;

@@ -1,0 +1,132 @@
+/** The parts of the final check that Labs 4 and 5 share. Rules judge all the answers. */
+import type { Millis, NodeId } from '#harness';
+import type { Key, Operation } from '../../../../labs/lab4-kv/types.ts';
+import { MAX_UNKNOWN_CALLS } from '../rules/progress/recovery-rules.ts';
+import { MAX_REPLY_TIME, type KvStory } from './kv-story.ts';
+import { unlessCrashed, varyOperation } from './wide-traffic.ts';
+
+export type StoreCheck = {
+  /** The keys to read. */
+  readonly keys: readonly Key[];
+  /** The keys to write and read back. */
+  readonly newKeys: readonly Key[];
+  /** The servers that hold a key, in the order in which to try them. */
+  readonly serversOf: (key: Key) => readonly NodeId[];
+  /** Whether the scenario's step requires clerks. */
+  readonly hasClerks: boolean;
+  /** Whether it requires duplicate detection. Without that, clerks only read. */
+  readonly hasSessions: boolean;
+};
+
+/** Unless the scenario has left a permanent fault, a rule ends the run before this time is up. */
+const MAX_RETRY_TIME: Millis = 60_000;
+const MAX_CATCH_UP_TIME: Millis = 3000;
+const CONCURRENT_READS = 8;
+/** Some clients have hundreds of clerks. */
+const MAX_CLERKS_PER_CLIENT = 2;
+
+/** Ends all faults for good, and waits for pending calls and requests. */
+export async function endFaults(story: KvStory): Promise<void> {
+  story.nemesis.stop();
+  await story.waitForTraffic();
+  await story.waitForCalls();
+  // A new log entry could wake a request that would otherwise be stuck.
+  await story.waitForReplies();
+}
+
+function findClient(story: KvStory): NodeId {
+  if (story.clientIds.length === 0) story.startClients(['c1'], 0);
+  return story.clientIds.find((id) => story.isUp(id)) ?? story.clientIds[0] ?? 'c1';
+}
+
+/**
+ * Tries the servers in turn until one replies `ok`, and returns false on timeout. The requests have
+ * no session, so they work without a clerk, and each attempt must write a fresh value.
+ */
+export async function askUntilAnswered(
+  story: KvStory,
+  listServers: () => readonly NodeId[],
+  createOperation: () => Operation,
+): Promise<boolean> {
+  const deadline = story.now() + MAX_RETRY_TIME;
+  for (let pause = 50; story.now() < deadline; pause = Math.min(2 * pause, 1000)) {
+    for (const server of listServers()) {
+      const client = findClient(story);
+      const reply = await unlessCrashed(story, client, () =>
+        story.ask(client, server, createOperation(), MAX_REPLY_TIME),
+      );
+      if (reply?.status === 'ok') return true;
+    }
+    await story.sleep(pause);
+  }
+  story.warnings.add('The final check was cut short, because a fault was still active.');
+  return false;
+}
+
+/** Writes a fresh value with `askUntilAnswered`. */
+export const putUntilAnswered = (
+  story: KvStory,
+  listServers: () => readonly NodeId[],
+  key: Key,
+): Promise<boolean> =>
+  askUntilAnswered(story, listServers, () => ({ op: 'put', key, value: story.nextValue() }));
+
+async function readKeys(
+  story: KvStory,
+  keys: readonly Key[],
+  { serversOf }: StoreCheck,
+): Promise<boolean> {
+  const read = (key: Key): Promise<boolean> =>
+    askUntilAnswered(
+      story,
+      () => serversOf(key),
+      () => ({ op: 'get', key }),
+    );
+  for (let i = 0; i < keys.length; i += CONCURRENT_READS) {
+    const results = await Promise.all(keys.slice(i, i + CONCURRENT_READS).map(read));
+    if (results.includes(false)) return false;
+  }
+  return true;
+}
+
+/** Has each client complete a call, with the clerks whose last call failed if there are any. */
+async function callClerks(story: KvStory, { newKeys, hasSessions }: StoreCheck): Promise<void> {
+  for (const [i, client] of story.clientIds.entries()) {
+    const newKey = newKeys[i % newKeys.length];
+    const failed = story.listFailedCalls(client).slice(0, MAX_CLERKS_PER_CLIENT);
+    const fresh = newKey && story.hasClerk(client) ? [{ clerk: 0, key: newKey }] : [];
+    for (const { clerk, key } of failed.length > 0 ? failed : fresh)
+      for (let tries = 0; tries < MAX_UNKNOWN_CALLS; tries++) {
+        const operation: Operation =
+          hasSessions && key === newKey ? varyOperation(story, key, null, i) : { op: 'get', key };
+        const call = () => story.call(client, operation, { clerk });
+        if ((await unlessCrashed(story, client, call))?.status === 'ok') break;
+      }
+  }
+}
+
+/** Waits until the running servers have applied everything that any of them has applied so far. */
+export function waitForCatchUp(story: KvStory, servers: readonly NodeId[]): Promise<boolean> {
+  const index = Math.max(...servers.map((id) => story.lastApplied(id)));
+  const isCurrent = (id: NodeId): boolean => !story.isUp(id) || story.lastApplied(id) >= index;
+  return story.until(() => servers.every(isCurrent), MAX_CATCH_UP_TIME);
+}
+
+/**
+ * Reads every key, writes new ones, has every client complete a call, and compares the replicas.
+ * Returns false if a request was never answered.
+ */
+export async function checkStore(story: KvStory, check: StoreCheck): Promise<boolean> {
+  const { keys, newKeys, serversOf, hasClerks } = check;
+  if (!(await readKeys(story, keys, check))) return false;
+  for (const key of newKeys)
+    if (!(await putUntilAnswered(story, () => serversOf(key), key))) return false;
+  if (hasClerks) await callClerks(story, check);
+  if (!(await readKeys(story, newKeys, check))) return false;
+  await story.waitForCalls();
+  await story.waitForReplies();
+  // `replicas-agree` can only compare servers that have applied the same entries.
+  await Promise.all(newKeys.map((key) => waitForCatchUp(story, serversOf(key))));
+  await story.compareCopies();
+  return true;
+}

@@ -1,0 +1,48 @@
+import type { NodeId } from '#harness';
+import type { Operation } from '../../../../labs/lab4-kv/types.ts';
+import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
+import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
+import { askUntilAnswered, checkStore, endFaults, putUntilAnswered } from './check-store.ts';
+import type { KvStory } from './kv-story.ts';
+import { deliverLateRequests, varyLeader, varyRecovery } from './setup.ts';
+
+const NEW_KEY = 'final';
+const readNewKey = (): Operation => ({ op: 'get', key: NEW_KEY });
+
+const sortLeaderFirst = (story: KvStory, servers: readonly NodeId[]): readonly NodeId[] =>
+  servers.toSorted((a, b) => Number(story.isLeader(b)) - Number(story.isLeader(a)));
+
+async function checkBareMajority(story: KvStory): Promise<void> {
+  const { core, end } = keepBareMajority(story, [story.serverIds]);
+  const listServers = (): readonly NodeId[] => sortLeaderFirst(story, core);
+  await story.waitForLeader({ among: core });
+  // The read comes first, because a write could rescue a stuck read.
+  await askUntilAnswered(story, listServers, readNewKey);
+  await putUntilAnswered(story, listServers, NEW_KEY);
+  await story.waitForTraffic();
+  end();
+}
+
+/** Ends a Lab 4 scenario, asking only for what its step requires. */
+export async function runFinalCheck(story: KvStory, scenario: Scenario): Promise<void> {
+  if (story.serverIds.length === 0) return;
+  const step = lastStepOf(scenario);
+  const listServers = (): readonly NodeId[] => sortLeaderFirst(story, story.serversUp());
+  if (endsWithBareMajority(story, scenario)) await checkBareMajority(story);
+  await endFaults(story);
+  await story.waitForLeader();
+  // Before step C2, a server that restores a snapshot may lose its sessions.
+  if (step < 'C2') await deliverLateRequests(story);
+  const group = { servers: listServers(), key: NEW_KEY, hasSnapshots: step >= 'C1' };
+  await varyLeader(story, group, await varyRecovery(story, group));
+  await deliverLateRequests(story);
+  await checkStore(story, {
+    keys: story.usedKeys,
+    newKeys: [NEW_KEY],
+    serversOf: listServers,
+    hasClerks: step >= 'B1',
+    hasSessions: step >= 'B3',
+  });
+  if (step >= 'D2' && story.hasReadIndex)
+    for (const id of story.followers()) await askUntilAnswered(story, () => [id], readNewKey);
+}

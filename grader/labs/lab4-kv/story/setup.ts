@@ -1,0 +1,142 @@
+/** Varies by seed what scenarios leave open. Seed 1 always gets the plainest setup. */
+import { createDice, type Intervention, type Millis, type NodeId, type Plain } from '#harness';
+import { MAX_LOG, type Key } from '../../../../labs/lab4-kv/types.ts';
+import { keepBareMajority } from '../../../kit/bare-majority.ts';
+import { isFields } from '../../../kit/values.ts';
+import { putUntilAnswered, waitForCatchUp } from './check-store.ts';
+import type { KvStory } from './kv-story.ts';
+import { writeUntilSnapshot } from './wide-faults.ts';
+import { parseClientRequest } from './wire.ts';
+
+/** The number of servers, for a scenario that never needs to tolerate the loss of one. */
+export const varyClusterSize = (story: KvStory): number =>
+  story.vary('cluster size', [3, 3, 3, 2, 3, 5, 2, 4]);
+
+const ROUND_TRIP: Millis = 15;
+const MAX_LATE_REQUESTS = 12;
+const lateRequests = new WeakMap<KvStory, Intervention[]>();
+
+/** A request without a session would rightly be executed again. */
+const isSafeToRepeat = (message: Plain): boolean =>
+  parseClientRequest(message)?.args.session !== undefined ||
+  (isFields(message) && message['kind'] === 'rpc' && message['method'] === 'RegisterClient');
+
+/**
+ * On half of the seeds, holds copies of some of the clerks' requests for `deliverLateRequests`.
+ * Call it before the scenario runs, if the scenario's step requires duplicate detection.
+ */
+export function keepLateRequests(story: KvStory): void {
+  const dice = createDice(story.seed, 'late requests');
+  const held: Intervention[] = [];
+  lateRequests.set(story, held);
+  let isEnabled: boolean | undefined;
+  let count = 0;
+  story.on('send', ({ node, to, number, message, forged }) => {
+    isEnabled ??= story.vary('late requests', [false, false, true, true]);
+    if (!isEnabled || forged || !isSafeToRepeat(message) || !story.clientIds.includes(node)) return;
+    if (!lateRequests.has(story) || held.length >= MAX_LATE_REQUESTS) return;
+    // The chance falls, so that the copies are spread over both short and long runs.
+    if (!dice.chance(3 / (++count + 5))) return;
+    // This bypasses the nemesis, which would release the copy in `endAllFaults`.
+    held.push(story.world.intervene({ kind: 'hold', copy: true }, { from: node, to, number }));
+  });
+}
+
+/** Delivers the copies that `keepLateRequests` holds, in random order, and takes no more. */
+export async function deliverLateRequests(story: KvStory): Promise<void> {
+  const held = lateRequests.get(story) ?? [];
+  lateRequests.delete(story);
+  if (held.length === 0) return;
+  for (const copy of story.dice.shuffled(held)) copy.release();
+  await story.sleep(10);
+  await story.waitForReplies();
+}
+
+type ReplicaGroup = {
+  /** The first of them is the one that falls behind. */
+  readonly servers: readonly NodeId[];
+  /** A key that the group serves, for filling its log. */
+  readonly key: Key;
+  /** Whether the scenario's step requires snapshots. */
+  readonly hasSnapshots: boolean;
+};
+
+/** Makes `count` concurrent writes. The leader has applied the most, so it is tried first. */
+function write(story: KvStory, { servers, key }: ReplicaGroup, count: number): Promise<boolean[]> {
+  const listServers = (): readonly NodeId[] =>
+    servers.toSorted((a, b) => story.lastApplied(b) - story.lastApplied(a));
+  return Promise.all(
+    Array.from({ length: count }, () => putUntilAnswered(story, listServers, key)),
+  );
+}
+
+async function restartGroup(story: KvStory, { servers }: ReplicaGroup): Promise<void> {
+  await waitForCatchUp(story, servers);
+  for (const id of servers) story.world.beginFault({ kind: 'crash', node: id }, { for: 1 });
+  await story.sleep(2);
+}
+
+async function restartFromSnapshots(story: KvStory, group: ReplicaGroup): Promise<void> {
+  if (group.hasSnapshots)
+    await writeUntilSnapshot(story, group.servers, () => write(story, group, 4));
+  await restartGroup(story, group);
+}
+
+/** Isolates a minority while the others execute a few writes, or more than a log may hold. */
+async function buildBacklog(story: KvStory, group: ReplicaGroup): Promise<void> {
+  const { core, end } = keepBareMajority(story, [group.servers], group.servers.slice(1));
+  const size = group.hasSnapshots && story.dice.chance(0.5) ? MAX_LOG : story.dice.integer(0, 8);
+  const majority = { ...group, servers: core };
+  let [isAnswered] = await write(story, majority, 1);
+  for (let i = 0; i < size && isAnswered; i += 4) [isAnswered] = await write(story, majority, 4);
+  end();
+  await waitForCatchUp(story, group.servers);
+}
+
+/**
+ * On some seeds, makes servers rebuild their state before the final reads: from their logs, from
+ * their snapshots, or from the leader. Returns whether it did. Call it after `endFaults`.
+ */
+export async function varyRecovery(story: KvStory, group: ReplicaGroup): Promise<boolean> {
+  const recover = story.vary('recovery', [
+    undefined,
+    undefined,
+    restartFromSnapshots,
+    undefined,
+    buildBacklog,
+    undefined,
+    restartGroup,
+    undefined,
+  ]);
+  // The group must make progress first, or a restart could rescue a stuck server.
+  if (!recover || (await write(story, group, 1)).includes(false)) return false;
+  const witnessed = new Set(story.witnessed);
+  await recover(story, group);
+  // A scenario must reach its witnesses (coverage conditions) with its own faults.
+  for (const name of story.witnessed) if (!witnessed.has(name)) story.witnessed.delete(name);
+  return true;
+}
+
+/**
+ * Has the server that just recovered run for leader or, on some other seeds, a former leader. The
+ * final check then uses whatever state it has left. This is best effort: it may lose the election.
+ */
+export async function varyLeader(
+  story: KvStory,
+  group: ReplicaGroup,
+  hasRecovered: boolean,
+): Promise<void> {
+  const formerLeaders = story.followers().filter((id) => story.proposers.has(id));
+  const [node] = hasRecovered ? group.servers : story.dice.shuffled(formerLeaders);
+  if (node === undefined || story.isLeader(node)) return;
+  if (!hasRecovered) {
+    if (!story.vary('former leader', [false, true])) return;
+    await write(story, group, 1);
+    await waitForCatchUp(story, group.servers);
+  }
+  await story.sleep(ROUND_TRIP);
+  const end = story.world.beginFault({ kind: 'timeout', node });
+  await story.sleep(ROUND_TRIP);
+  end();
+  await story.waitForLeader();
+}
