@@ -7,7 +7,7 @@ export const declaration = defineMutant({
   mistake:
     'A client assumes that its table lists the oldest intent first, but numeric keys come first.',
   killers: ['1d-storm'],
-  rule: 'answers-eventually',
+  rule: 'intent-is-kept',
 });
 
 class Mutant extends DurableRpcClient {

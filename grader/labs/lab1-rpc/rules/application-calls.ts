@@ -83,16 +83,22 @@ export class ApplicationCalls {
     if (memo === undefined) return undefined;
     const node = this.#world.node(event.node);
     const { at, life } = event;
-    const from = { event, memo, node: node.id, life, at, awakeBefore: node.awakeTime(at) };
-    const client = what.intent ? `${life} durable` : `${life} ${String(event.args[0])}`;
-    const empty = {
-      ids: new Set<string>(),
+    // This runs for every call, and V8 is much slower if the literal starts with a spread.
+    const call: Call = {
+      event,
+      memo,
+      node: node.id,
+      life,
+      at,
+      awakeBefore: node.awakeTime(at),
+      client: what.intent ? `${life} durable` : `${life} ${String(event.args[0])}`,
+      ids: new Set(),
       requests: new Map(),
       requestArrivals: [],
       receivedReplies: [],
       isOver: false,
+      ...what,
     };
-    const call: Call = { ...from, client, ...empty, ...what };
     this.calls.set(memo, call);
     node.openCalls.add(call);
     this.#watchers.notify('onCall', call);

@@ -8,6 +8,7 @@ import { intentRules } from './intent-rules.ts';
 import { memoryRules } from './memory-rules.ts';
 import { middlemanRules } from './middleman-rules.ts';
 import { paymentRules } from './payment-rules.ts';
+import { resultRules } from './result-rules.ts';
 import { ruleTexts } from './rule-texts.ts';
 import { serverRules } from './server-rules.ts';
 import { silenceRules } from './silence-rules.ts';
@@ -20,6 +21,7 @@ const groups = [
   backoffRules,
   serverRules,
   booksRules,
+  resultRules,
   paymentRules,
   intentRules,
   memoryRules,

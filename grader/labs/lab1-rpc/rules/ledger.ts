@@ -150,7 +150,8 @@ export class BankLedger {
     const fresh = known === receipts ? [] : lastPage.slice(Math.min(0, known - receipts));
     this.entries.length = Math.max(0, receipts - fresh.length);
     return fresh.map((entry) => {
-      const made = { ...entry, event, ...this.#execute(entry) };
+      const { receipt, method, memo } = entry;
+      const made = { receipt, method, memo, event, ...this.#execute(entry) };
       this.entries.push(made);
       const others = this.byMemo.get(entry.memo);
       if (others) others.push(made);

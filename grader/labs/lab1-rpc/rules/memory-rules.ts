@@ -8,6 +8,7 @@ import type { NodeState } from './node-state.ts';
 import type { RunWatcher } from './run-watcher.ts';
 import { ANSWER_DEADLINE } from './deadlines.ts';
 import type { RunFacts } from './run-facts.ts';
+import { isChecked } from '../../../kit/monitor.ts';
 import { cite, formatInteger, formatMs, isDeepEqual, proof, toText } from '../../../kit/values.ts';
 import { MAX_ID, MAX_SPAN } from './wire.ts';
 
@@ -30,6 +31,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher[] {
 
 /** The server's memory, against the largest value that each client was given. */
 function watchServerMemory(context: Context, facts: RunFacts): RunWatcher {
+  if (!isChecked(context, 'bounds-server-memory')) return {};
   const largest = new Map<NodeId, Map<string, number>>();
   const clientsOf = (server: NodeId): Map<string, number> => {
     let clients = largest.get(server);

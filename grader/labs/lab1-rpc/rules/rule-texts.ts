@@ -189,6 +189,14 @@ const table = [
       'arguments stay the same at every step?',
   },
   {
+    id: 'results-match-ledger',
+    sentence: "A call's result reflects every call that returned `ok` before it began.",
+    from: 'B2',
+    needsFinalCheck: true,
+    note: `${ONCE}#in-progress`,
+    question: 'Which copy of the ledger did this call run on? Is anything missing from that copy?',
+  },
+  {
     id: 'refused-is-final',
     sentence: 'A server never executes a call that it refused.',
     from: 'A',

@@ -211,7 +211,7 @@ export class RunFacts {
       ...hands,
     };
     const { recentReplies } = this.world.node(node);
-    recentReplies.push({ ...answer, calls });
+    recentReplies.push({ calls, ...answer });
     if (recentReplies.length > MAX_RECENT_REPLIES) recentReplies.shift();
     for (const call of calls) {
       if (hands.isUntouched && call.firstReplyInLife?.life !== life) call.firstReplyInLife = event;

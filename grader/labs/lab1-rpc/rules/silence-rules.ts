@@ -93,7 +93,7 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
   }
 
   recordSent(event: EventOf<'send'>): void {
-    this.#line(event.node, event.to).lastSent = { ...this.#moment(event.node), event };
+    this.#line(event.node, event.to).lastSent = { event, ...this.#moment(event.node) };
   }
 
   forgetNode({ id }: NodeState): void {

@@ -19,7 +19,5 @@ export default defineScenario({
       await story.call('c1', 'deposit', { memo, account, amount: dice.integer(1, 50) });
       story.witness('retried', lost.count === 1 && story.isExecuted(memo));
     }
-    nemesis.endAllFaults();
-    await story.balance('c1');
   },
 });

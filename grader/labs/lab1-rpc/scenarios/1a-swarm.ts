@@ -44,7 +44,7 @@ export default defineScenario({
       calls: 42,
       within: () => dice.pick(deadlines) * dice.between(0.5, 1),
     });
-    const calls = startTraffic(story, workload);
+    startTraffic(story, workload);
     const faults = harassCalls(story, workload.busy, { crashing: nodes, surviving: ['bank'] });
     const busy = faults.waitForResults();
     // The bank offers no such method, and says so whenever it is asked.
@@ -56,9 +56,7 @@ export default defineScenario({
       else nemesis.forge(dice.pick(nodes), 'bank', dice.pick(JUNK));
     }
     await busy;
-    nemesis.endAllFaults();
+    nemesis.stop();
     await story.sleep(1000);
-    calls.stop();
-    await story.waitForCalls();
   },
 });

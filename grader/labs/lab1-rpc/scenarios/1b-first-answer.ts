@@ -45,6 +45,5 @@ export default defineScenario({
     const args = { memo: declined, from: 'dave', to: 'bob', amount };
     await story.call('c1', 'transfer', args);
     story.witness('declined', askedAgain.size === 1);
-    await story.balance('c1');
   },
 });

@@ -11,6 +11,7 @@ export default defineScenario({
   note: '05-exactly-once#in-progress',
   shape: 'story',
   explores: ['lost', 'again', 'late'],
+  finalCheck: { skip: 'the bank is too slow, and a duplicate after a newer write needs step B4' },
   witnesses: { early: 'a duplicate request arrived while the call was in progress' },
   async run(story) {
     const { nemesis, dice } = story;

@@ -37,7 +37,6 @@ export default defineScenario({
     }
     story.witness('again', askedAgain.size === 3);
     nemesis.endAllFaults();
-    await story.balance('c1');
     if (isNthSeed(story, 2)) await loseLongReplies(story);
   },
 });

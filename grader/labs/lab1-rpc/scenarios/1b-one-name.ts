@@ -26,6 +26,7 @@ export default defineScenario({
 
     for (const life of [1, 2]) {
       story.note(`Two clients on each of two nodes make identical calls (round ${life}).`);
+      story.world.declareCalm();
       const calls = nodes.flatMap((node) =>
         Array.from({ length: 2 * CLIENTS }, (_, i) => {
           const memo = story.nextMemo();

@@ -67,7 +67,6 @@ export default defineScenario({
     story.witness('again', askedAgain.size === memos.length);
     nemesis.endAllFaults();
     await Promise.all(calls);
-    await story.balance('c1');
     if (seedNumber(story) % 8 === 2) await overtakeOften(story);
   },
 });

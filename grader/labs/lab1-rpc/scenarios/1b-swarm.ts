@@ -5,6 +5,7 @@ import {
   drawStrangeMessage,
   forgeStrangeExtras,
   harassCalls,
+  recoverWithout,
   startTraffic,
   widenWorkload,
   type BankStory,
@@ -83,7 +84,7 @@ export default defineScenario({
       // A call that ends unknown, and was perhaps never executed, must not bar those after it.
       within: () => (dice.chance(0.2) ? dice.between(50, 500) : 10_000),
     });
-    const calls = startTraffic(story, workload);
+    startTraffic(story, workload);
     const faults = harassCalls(story, workload.busy, { crashing: nodes, surviving: banks });
     forgeStrangeExtras(story, nodes);
     for (let i = 0; i < 5; i++)
@@ -92,9 +93,7 @@ export default defineScenario({
       nemesis.forge(dice.pick(nodes), 'bank', strange, dice.between(0, BUSY));
     }
     await faults.waitForResults();
-    nemesis.endAllFaults();
+    await recoverWithout(story, ['branch', 'c3']);
     await story.sleep(1000);
-    calls.stop();
-    await story.waitForCalls();
   },
 });

@@ -81,6 +81,5 @@ export default defineScenario({
     lost.lift();
     nemesis.endAllFaults();
     await Promise.all(calls);
-    await story.balance('c1', 'bob');
   },
 });

@@ -76,6 +76,7 @@ export default defineScenario({
     const put = (node: NodeId, payment: typeof rent) => story.call(node, 'putPayment', payment);
     const maybeCrash = async () => {
       if (dice.chance(0.5)) nemesis.crash('bank', { for: dice.between(30, 300) });
+      story.world.declareCalm();
       await story.sleep(dice.between(0, 100));
     };
     // What is paid is paid, though the account may not cover it a second time.
@@ -108,7 +109,6 @@ export default defineScenario({
     await maybeCrash();
     await put('c2', bill);
     nemesis.endAllFaults();
-    await story.balance('c1', 'bob');
     if (seedNumber(story) % 4 === 2) await payUnderAllNames(story);
     if (isNthSeed(story, 3)) await payBetweenSplitNames(story);
     if (isNthSeed(story, 4)) await payHundredsOfTimes(story);

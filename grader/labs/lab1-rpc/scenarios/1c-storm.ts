@@ -47,11 +47,9 @@ export default defineScenario({
     // Slow starts must not use up the time of every call before the calm.
     const patience = story.startsSlowly && { within: () => 120_000 };
     const workload = widenWorkload(story, { ...traffic, ...patience, busy: BUSY });
-    const calls = startTraffic(story, workload);
+    startTraffic(story, workload);
     await harassCalls(story, workload.busy, { crashing: ['bank', ...nodes] }).waitForResults();
-    nemesis.endAllFaults();
+    nemesis.stop();
     await story.sleep(500);
-    calls.stop();
-    await story.waitForCalls();
   },
 });

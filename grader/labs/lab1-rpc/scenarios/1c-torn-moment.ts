@@ -74,7 +74,5 @@ export default defineScenario({
       await call;
       await story.sleep(dice.between(20, 60));
     }
-    nemesis.endAllFaults();
-    await story.balance('c1');
   },
 });

@@ -7,6 +7,7 @@ import {
   drawNames,
   harassCalls,
   isOffered,
+  recoverWithout,
   startTraffic,
   type BankStory,
   type DrawnCall,
@@ -87,6 +88,7 @@ export default defineScenario({
       }
     });
     story.on('start', ({ node }) => {
+      if (story.isEnding) return;
       for (const one of wishes) if (one.node === node && !one.forgotten) void pursue(story, one);
     });
     for (const id of ['bank', 'branch']) story.addBank({ think: dice.integer(0, 30) }, id);
@@ -101,9 +103,8 @@ export default defineScenario({
     for (const node of victims) crashWhenBusy(story, node);
     const calls = startTraffic(story, { nodes: NODES, clients: 1, open: 2, gap: 800, calls: 15 });
     await harassCalls(story, busy, { crashing: [...victims, 'branch'] }).waitForResults('outcome');
-    nemesis.endAllFaults();
+    await recoverWithout(story, ['branch', 'c2']);
     calls.stop();
-    await story.waitForCalls();
     await story.until(() => wishes.every(({ hasOutcome }) => hasOutcome), 8000);
   },
 });

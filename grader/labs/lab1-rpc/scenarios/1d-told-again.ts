@@ -31,12 +31,11 @@ export default defineScenario({
     if (isNthSeed(story, 2)) await makeManyIntents(story);
 
     story.note('Both nodes crash. Only the client restarts, and it is asked for the outcomes.');
-    const down = nemesis.crash('bank');
+    nemesis.crash('bank');
     const away = dice.between(30, 300);
     nemesis.crash('c1', { for: away });
     await story.sleep(away + 1);
     await outcomes();
     story.witness('again');
-    down.end();
   },
 });

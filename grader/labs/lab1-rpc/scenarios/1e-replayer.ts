@@ -78,6 +78,7 @@ export default defineScenario({
     story.note('Two banks call each other. An attacker replays and redirects every message.');
     const old = replayAll(story);
     for (let round = 0; round < 3; round++) {
+      story.world.declareCalm();
       await Promise.all([1, 2, 3, 4].map(() => callSomeone(story, asked)));
       const bank = dice.pick(banks);
       story.note(`${bank} crashes, and every message ever sent to it is replayed.`);

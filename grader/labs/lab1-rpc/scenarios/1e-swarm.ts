@@ -44,11 +44,9 @@ export default defineScenario({
     });
     const traffic = { nodes: NODES, clients: 2, open: 4, gap: 500, calls: 20 };
     const workload = widenWorkload(story, { ...traffic, busy: 2500 });
-    const calls = startTraffic(story, workload);
+    startTraffic(story, workload);
     await harassCalls(story, workload.busy, { crashing: ['bank', ...NODES] }).waitForResults();
-    nemesis.endAllFaults();
+    nemesis.stop();
     await story.sleep(500);
-    calls.stop();
-    await story.waitForCalls();
   },
 });

@@ -49,6 +49,7 @@ export default defineScenario({
       story.witness('altered', args?.account === 'mallory' && ++copies === 2);
     });
     const callAgainAndAgain = async (): Promise<void> => {
+      story.world.declareCalm();
       const altered = dice.integer(1, CALLS);
       for (let n = 1; n <= CALLS; n++) {
         const memo = story.nextMemo();

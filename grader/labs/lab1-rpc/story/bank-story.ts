@@ -1,4 +1,13 @@
-import type { BootNode, DatagramFilter, FaultPlan, Millis, NodeId, Plain, World } from '#harness';
+import type {
+  BootNode,
+  DatagramFilter,
+  FaultPlan,
+  Intervention,
+  Millis,
+  NodeId,
+  Plain,
+  World,
+} from '#harness';
 import type { Application } from '../../../../labs/lab1-rpc/node.ts';
 import type {
   Args,
@@ -11,6 +20,7 @@ import type {
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import { Story } from '../../../kit/story.ts';
 import { createBankBoot, type NodeOptions } from './boot.ts';
+import { Inventory } from './inventory.ts';
 import { createCallNamer } from './message-names.ts';
 
 type WithoutMemo<M extends Method> = Omit<Args<M>, 'memo'> & { memo?: string };
@@ -25,6 +35,12 @@ export class BankStory extends Story {
   #memos = 0;
   /** The memos of calls that haven't returned. A memo labels one call: m1, m2, and so on. */
   readonly openCalls = new Set<string>();
+  /** @internal */
+  readonly inventory = new Inventory();
+  /** @internal Copies of messages, which the final check delivers. */
+  readonly lateCopies: Intervention[] = [];
+  /** @internal Whether the final check has begun. Background traffic stops then. */
+  isEnding = false;
   /** Which call an id means on the way between two nodes. */
   readonly #memoOf = createCallNamer();
   readonly #callers = new Map<string, NodeId>();
@@ -80,6 +96,7 @@ export class BankStory extends Story {
       return application;
     };
     this.world.addNode(id, measuredBoot, options as Plain);
+    this.inventory.nodes.set(id, options);
     this.world.startNode(id);
   }
 
@@ -115,6 +132,7 @@ export class BankStory extends Story {
     // Nobody asks anything on a node that is down.
     if (this.world.nodes.get(node)?.life) this.openCalls.add(memo);
     this.#callers.set(memo, node);
+    this.inventory.recordCall(to, method, args);
     const outcome = await this.world.invoke(
       node,
       'call' satisfies keyof Application,
@@ -154,10 +172,12 @@ export class BankStory extends Story {
     args: WithoutMemo<M>,
     to: NodeId = 'bank',
   ): Promise<void> {
+    this.inventory.recordCall(to, method, args);
     await this.world.invoke(node, 'intend' satisfies keyof Application, intent, to, method, {
       memo: args.memo ?? this.nextMemo(),
       ...args,
     });
+    this.inventory.intentsOf(node).accepted.add(intent);
   }
 
   /** Part D: waits for the result of an intent. */
@@ -167,6 +187,7 @@ export class BankStory extends Story {
 
   /** Part D: tells the client that an intent's result is no longer needed. */
   async forget(node: NodeId, intent: string): Promise<void> {
+    this.inventory.intentsOf(node).forgotten.add(intent);
     await this.world.invoke(node, 'forget' satisfies keyof Application, intent);
   }
 

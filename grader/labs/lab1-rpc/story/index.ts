@@ -2,6 +2,9 @@
 import { lab1Rules } from '../rules/index.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
+import { hasFinalCheck } from '../../../kit/scenario.ts';
+import { runFinalCheck } from './final-check.ts';
+import { keepCopies } from './setup.ts';
 import { findStates } from './find-states.ts';
 import { labels } from './labels.ts';
 import { createBankBoot } from './boot.ts';
@@ -11,6 +14,7 @@ import { BankStory } from './bank-story.ts';
 export { crashWhenBusy } from './crashes.ts';
 export { type NodeOptions } from './boot.ts';
 export { isLongRun } from './long-runs.ts';
+export { recoverWithout } from './setup.ts';
 export { BankStory } from './bank-story.ts';
 export { startTraffic, type RunningTraffic, type TrafficOptions } from './traffic.ts';
 export { drawStrangeMessage, forgeStrangeExtras, JUNK } from './strange-messages.ts';
@@ -24,7 +28,12 @@ export const defineScenario = createDefineScenario<BankStory>();
 
 export const kit: LabKit = {
   rules: lab1Rules,
-  createStory: (world, { witnesses }, program) => new BankStory(world, witnesses, program),
+  createStory(world, scenario, program) {
+    const story = new BankStory(world, scenario.witnesses, program);
+    if (hasFinalCheck(scenario)) keepCopies(story, scenario);
+    return story;
+  },
+  runFinalCheck,
   createBoot: createBankBoot,
   createMessageNamer: createMessageNamer,
   allowsMalformedMessages: true,

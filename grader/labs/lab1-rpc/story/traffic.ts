@@ -45,7 +45,7 @@ export function startTraffic(story: BankStory, options: TrafficOptions): Running
   const callAgainAndAgain = async (node: NodeId, life: number, client: number): Promise<void> => {
     for (;;) {
       await story.sleepWhileStarted(exponential(dice.uniform()) * gap);
-      if (left <= 0 || world.nodes.get(node)?.life?.number !== life) return;
+      if (left <= 0 || story.isEnding || world.nodes.get(node)?.life?.number !== life) return;
       left--;
       const to = banks.length > 1 ? dice.pick(banks) : (banks[0] ?? 'bank');
       const callOptions = { client, to, ...(within && { within: within() }) };

@@ -2,11 +2,12 @@
 import type { MonitorFactory, RuleBook } from '../../../kit/monitor.ts';
 import { outputRules } from './output-rules.ts';
 import { progressRules } from './progress-rules.ts';
+import { removalRules } from './removal-rules.ts';
 import { ruleTexts } from './rule-texts.ts';
 import { RunFacts } from './run-facts.ts';
 import { scheduleRules } from './schedule-rules.ts';
 
-const groups = [outputRules, scheduleRules, progressRules];
+const groups = [outputRules, scheduleRules, progressRules, removalRules];
 
 /** One monitor: the rules share what they remember, and each event is read once. */
 const jobMonitor: MonitorFactory = {

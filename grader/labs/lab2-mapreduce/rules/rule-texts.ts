@@ -96,6 +96,14 @@ const table = [
       'by then?',
   },
   {
+    id: 'keeps-output',
+    sentence: 'Once the job has ended, its output files stay in place.',
+    from: 'A3',
+    needsFinalCheck: true,
+    note: `${NOTE}#atomic-commit`,
+    question: 'Why does your worker move an output file away? `rename` replaces a file atomically.',
+  },
+  {
     id: 'few-reruns',
     sentence: 'While all workers are healthy, each map task runs at most twice.',
     from: 'B',

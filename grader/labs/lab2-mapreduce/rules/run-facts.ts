@@ -89,6 +89,8 @@ export class WorkerFacts extends NodeFacts {
 export type RunWatcher = {
   readonly onMapStarted?: (attempt: MapAttempt) => void;
   readonly onOutput?: (commit: Commit) => void;
+  /** A request reaches the file store. */
+  readonly onFileRequest?: (event: EventOf<'deliver'>) => void;
   readonly onIdle?: (worker: WorkerFacts) => void;
   /** All nodes of the job have started. */
   readonly onComplete?: () => void;
@@ -138,6 +140,9 @@ export class RunFacts {
       case 'send':
         this.#lastSend = event;
         return event.to === FILE_STORE ? this.#observeFileRequest(event) : undefined;
+      case 'deliver':
+        if (event.node === FILE_STORE) this.#watchers.notify('onFileRequest', event);
+        return;
       case 'start':
         this.world.node(event.node).lastWork ??= { event, text: 'starts' };
         return this.#checkComplete(event.at);

@@ -33,6 +33,5 @@ export default defineScenario({
       // Two keys can be in the wrong order only if they are in one file.
       story.startJob({ app: 'pairs', inputs, reducers: seedNumber(story) % 3 === 1 ? 1 : 3 });
     }
-    await story.finishJob();
   },
 });

@@ -16,7 +16,5 @@ export default defineScenario({
     // Sometimes there is no input file at all.
     const lengths = story.dice.chance(0.3) ? [] : [0, 30, 0, 50];
     story.startJob({ lengths, reducers: 40 });
-    story.nemesis.endAllFaults();
-    await story.untilDone();
   },
 });

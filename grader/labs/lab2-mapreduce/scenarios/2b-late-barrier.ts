@@ -19,6 +19,5 @@ export default defineScenario({
     const since = story.now();
     await story.untilOrDone(() => story.mappedInputs.size === lengths.length);
     story.witness('long', story.now() - since >= 2000);
-    await story.untilDone();
   },
 });

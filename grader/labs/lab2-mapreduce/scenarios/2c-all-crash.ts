@@ -19,7 +19,5 @@ export default defineScenario({
     const down = drawDuration(dice, 2000, 180_000);
     for (const worker of story.workers) nemesis.crash(worker, { for: down });
     await story.sleep(down + 1);
-    nemesis.endAllFaults();
-    await story.untilDone();
   },
 });

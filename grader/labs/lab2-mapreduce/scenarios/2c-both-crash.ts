@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab2';
+import { defineScenario, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C2'],
@@ -19,7 +19,6 @@ export default defineScenario({
     const [busy = 'w1', other = story.workers.find((id) => id !== busy) ?? ''] = mapping();
     story.witness('both', story.isMapping(busy));
     for (const victim of [busy, other]) nemesis.crash(victim);
-    story.world.declareCalm();
-    await story.untilDone();
+    await finishWithoutRescue(story);
   },
 });

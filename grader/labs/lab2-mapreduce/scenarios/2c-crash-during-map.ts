@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab2';
+import { defineScenario, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C1'],
@@ -18,7 +18,6 @@ export default defineScenario({
     story.witness('within', story.isMapping(victim));
     nemesis.crash(victim);
     // It stays down, and nothing else goes wrong.
-    story.world.declareCalm();
-    await story.untilDone();
+    await finishWithoutRescue(story);
   },
 });

@@ -1,5 +1,5 @@
 import type { NodeId } from '#harness';
-import { defineScenario } from '#kit/lab2';
+import { defineScenario, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C2'],
@@ -20,7 +20,6 @@ export default defineScenario({
       story.witness('half');
       nemesis.crash(writer);
     }
-    story.world.declareCalm();
-    await story.untilDone();
+    await finishWithoutRescue(story);
   },
 });

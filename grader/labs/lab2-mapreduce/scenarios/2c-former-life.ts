@@ -1,4 +1,4 @@
-import { defineScenario, parseWrite } from '#kit/lab2';
+import { defineScenario, parseWrite, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C3'],
@@ -28,6 +28,6 @@ export default defineScenario({
     await story.untilOrDone(() => isWritten);
     story.witness('late', isWritten && !story.isDone);
     firstWrite.release();
-    await story.untilDone();
+    await finishWithoutRescue(story);
   },
 });

@@ -32,7 +32,5 @@ export default defineScenario({
       for (const worker of story.workers) nemesis.crash(worker, { for: 50 });
       await story.sleep(51);
     }
-    nemesis.endAllFaults();
-    await story.untilDone();
   },
 });

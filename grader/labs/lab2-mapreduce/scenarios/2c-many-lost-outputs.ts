@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab2';
+import { defineScenario, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C2'],
@@ -18,7 +18,6 @@ export default defineScenario({
     const victim = dice.pick(story.workers);
     story.witness('many', !story.isDone && countOutputs(victim) >= 40);
     nemesis.crash(victim);
-    story.world.declareCalm();
-    await story.untilDone();
+    await finishWithoutRescue(story);
   },
 });

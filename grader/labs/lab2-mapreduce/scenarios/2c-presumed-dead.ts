@@ -1,5 +1,5 @@
 import type { NodeId } from '#harness';
-import { COORDINATOR, defineScenario, parseWrite } from '#kit/lab2';
+import { COORDINATOR, defineScenario, parseWrite, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C3'],
@@ -39,6 +39,6 @@ export default defineScenario({
     // The first half of the other attempt is there: if both use one file, half of it is renamed.
     renames.release();
     renames.lift();
-    await story.untilDone();
+    await finishWithoutRescue(story);
   },
 });

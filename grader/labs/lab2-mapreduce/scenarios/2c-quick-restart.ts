@@ -22,7 +22,5 @@ export default defineScenario({
     const down = dice.integer(5, 90);
     nemesis.crash(victim, { for: down });
     await story.sleep(down + 1);
-    nemesis.endAllFaults();
-    await story.untilDone();
   },
 });

@@ -1,5 +1,12 @@
 import { generateStorm } from '#harness';
-import { crashDuringWrite, defineScenario, drawJob, harassJob } from '#kit/lab2';
+import {
+  crashDuringWrite,
+  defineScenario,
+  drawJob,
+  harassJob,
+  finishWithoutRescue,
+  loseWorker,
+} from '#kit/lab2';
 import { drawDuration, seedNumber } from '#kit/wide';
 
 export default defineScenario({
@@ -29,14 +36,14 @@ export default defineScenario({
     await story.untilBegun();
     const from = story.now();
     const until = from + Math.min(busy, 2500);
+    loseWorker(story, until - from);
     const kind = dice.pick(['crash', 'crash', 'pause'] as const);
     const storm = { victims, from, until, kind, gap: [100, 900], down: [20, 1500] } as const;
     nemesis.schedulePlan(generateStorm(story.seed, storm));
     await harassed;
     await story.sleep(Math.max(0, until + 1 - story.now()));
-    const isDone = await story.finishJob();
-    story.witness('crashes', isDone && crashes >= 2);
-    // Workers that are still at work must not damage the output.
-    await story.sleep(500);
+    nemesis.stop();
+    await finishWithoutRescue(story);
+    story.witness('crashes', story.isDone && crashes >= 2);
   },
 });

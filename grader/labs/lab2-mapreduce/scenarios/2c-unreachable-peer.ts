@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab2';
+import { defineScenario, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C2'],
@@ -15,7 +15,6 @@ export default defineScenario({
     const lonely = dice.pick(story.workers);
     story.onProbe('mapped', ({ node }) => story.witness('cut', node === lonely));
     for (const other of story.workers) if (other !== lonely) nemesis.cut(lonely, other);
-    story.world.declareCalm();
-    await story.untilDone();
+    await finishWithoutRescue(story);
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab2';
+import { defineScenario, finishWithoutRescue } from '#kit/lab2';
 import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
@@ -26,7 +26,7 @@ export default defineScenario({
     story.world.declareCalm();
     // A worker that recovers reports its map task while the others are at their reduce tasks.
     if (recovers && (await story.untilOrDone(() => isReducing))) fault.end();
-    await story.untilDone();
+    await finishWithoutRescue(story);
     // The loser goes on, and has to end without doing any harm.
     await story.sleep(6000);
   },

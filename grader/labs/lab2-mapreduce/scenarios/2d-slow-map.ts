@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab2';
+import { defineScenario, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['D1'],
@@ -21,7 +21,6 @@ export default defineScenario({
     story.world.declareCalm();
     await story.untilOrDone(() => story.mappedInputs.size === lengths.length);
     fault.end();
-    story.world.declareCalm();
-    await story.untilDone();
+    await finishWithoutRescue(story);
   },
 });

@@ -1,5 +1,5 @@
 import type { NodeId } from '#harness';
-import { defineScenario } from '#kit/lab2';
+import { defineScenario, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['D2'],
@@ -25,7 +25,6 @@ export default defineScenario({
     await story.untilOrDone(() => reducer !== undefined);
     story.witness('slow', reducer !== undefined && !story.isDone);
     nemesis.beginFault({ kind: 'slow-node', node: reducer ?? chosen, factor: 50 });
-    story.world.declareCalm();
-    await story.untilDone();
+    await finishWithoutRescue(story);
   },
 });

@@ -12,8 +12,6 @@ export default defineScenario({
     const { dice, nemesis } = story;
     // Unequal tasks: equal ones are given to the same workers again, who still know them.
     const lengths = Array.from({ length: 12 }, () => dice.integer(50, 600));
-    let endedLife = 0;
-    story.on('return', ({ life }) => void (endedLife = life));
     story.startJob({ lengths, reducers: 4, workers: 3 });
     story.witness('restart', await story.untilDone());
     // Time to write the journal.
@@ -21,7 +19,5 @@ export default defineScenario({
     const down = dice.integer(5, 1000);
     nemesis.crash(COORDINATOR, { for: down });
     await story.sleep(down + 1);
-    nemesis.endAllFaults();
-    await story.until(() => endedLife === 2);
   },
 });

@@ -18,7 +18,5 @@ export default defineScenario({
     const down = dice.integer(10, 2000);
     nemesis.crash(COORDINATOR, { for: down });
     await story.sleep(down + 1);
-    nemesis.endAllFaults();
-    await story.untilDone();
   },
 });

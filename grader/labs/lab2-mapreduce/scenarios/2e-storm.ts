@@ -1,5 +1,12 @@
 import { generateStorm } from '#harness';
-import { COORDINATOR, defineScenario, drawJob, harassJob, type MapReduceStory } from '#kit/lab2';
+import {
+  COORDINATOR,
+  defineScenario,
+  drawJob,
+  harassJob,
+  loseWorker,
+  type MapReduceStory,
+} from '#kit/lab2';
 import {
   drawDuration,
   followRun,
@@ -24,8 +31,6 @@ async function runWideJob(story: MapReduceStory): Promise<void> {
     max: 10,
   });
   await harassJob(story, story.workers, busy);
-  await story.finishJob();
-  await story.sleep(500);
 }
 
 /** The last of them has more restarts than a program may have thought possible. */
@@ -36,7 +41,6 @@ async function restartCoordinatorOften(story: MapReduceStory): Promise<void> {
   await story.untilBegun();
   await story.sleep(400);
   await restartAgainAndAgain(story, COORDINATOR, OVER_128);
-  await story.finishJob();
 }
 
 export default defineScenario({
@@ -83,8 +87,7 @@ export default defineScenario({
           id: `${name}-${fault.id}`,
         })),
       );
+    loseWorker(story, busy / 2);
     await story.sleep(busy + 500);
-    nemesis.endAllFaults();
-    await story.untilDone();
   },
 });

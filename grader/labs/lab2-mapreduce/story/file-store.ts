@@ -34,7 +34,9 @@ export function parseWrite(message: Plain): WritePart | undefined {
 }
 
 /** The request to rename a file, if a message is one. */
-export function parseRename(message: Plain): { from: FileName; to: FileName } | undefined {
+export function parseRename(
+  message: Plain,
+): (Operation & { from: FileName; to: FileName }) | undefined {
   const { kind, method, args } = (message ?? {}) as { [name: string]: unknown };
   return kind === 'rpc' && method === 'RenameFile' ? (args as never) : undefined;
 }

@@ -3,6 +3,7 @@ import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
 import { lab2Rules } from '../rules/index.ts';
 import { createMapReduceBoot } from './boot.ts';
+import { runFinalCheck } from './final-check.ts';
 import { findStates } from './find-states.ts';
 import { createMessageNamer, labels } from './labels.ts';
 import { MapReduceStory } from './map-reduce-story.ts';
@@ -12,6 +13,8 @@ import { proposeSmallerJobs } from './smaller-jobs.ts';
 export { drawBadNetwork } from '../../../kit/bad-network.ts';
 export { FILE_STORE, parseWrite, type OutputChange } from './file-store.ts';
 export { COORDINATOR, MapReduceStory, type JobSetup } from './map-reduce-story.ts';
+export { finishWithoutRescue } from './final-check.ts';
+export { loseWorker } from './setup.ts';
 export { runSequentially } from './sequential.ts';
 export {
   crashDuringWrite,
@@ -29,7 +32,9 @@ export const defineScenario = createDefineScenario<MapReduceStory>({ limits: LIM
 
 export const kit: LabKit = {
   rules: lab2Rules,
-  createStory: (world, { witnesses }, program) => new MapReduceStory(world, witnesses, program),
+  createStory: (world, scenario, program) =>
+    Object.assign(new MapReduceStory(world, scenario.witnesses, program), { scenario }),
+  runFinalCheck,
   createBoot: createMapReduceBoot,
   simplifyRoles: proposeSmallerJobs,
   reliableNodes: [FILE_STORE],

@@ -1,10 +1,12 @@
 import type { EventOf, Millis, NodeId, Plain, World } from '#harness';
 import type { Application } from '../../../../labs/lab2-mapreduce/node.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
+import type { Scenario } from '../../../kit/scenario.ts';
 import { Story } from '../../../kit/story.ts';
 import { createMapReduceBoot, type NodeOptions } from './boot.ts';
 import { FILE_STORE, parseWrite, type OutputChange, type WritePart } from './file-store.ts';
 import type { InputTexts } from './sequential.ts';
+import { varyJob } from './setup.ts';
 import type { SimulatedAppName } from './simulated-apps.ts';
 import { drawText } from './texts.ts';
 
@@ -32,6 +34,10 @@ export class MapReduceStory extends Story {
   workers: readonly NodeId[] = [];
   /** Whether the coordinator has reported the job as done. */
   isDone = false;
+  /** @internal Like `isDone`, but a coordinator that crashes must report it again. */
+  isDoneSinceRestart = false;
+  /** @internal The scenario that is running. */
+  scenario: Scenario | undefined;
   /** Every map attempt so far. A correct program may run a task twice, even without faults. */
   readonly mapRuns: MapRun[] = [];
 
@@ -41,6 +47,7 @@ export class MapReduceStory extends Story {
     this.on('start', ({ node }) => {
       if (node === COORDINATOR) void this.#awaitJob();
     });
+    this.on('crash', ({ node }) => void (this.isDoneSinceRestart &&= node !== COORDINATOR));
     this.onOutputChange(({ name, text }) => this.#outputs.set(name, text));
     this.onProbe('map', ({ node, data }) => {
       const { input } = data as { readonly input: string };
@@ -57,10 +64,16 @@ export class MapReduceStory extends Story {
   async #awaitJob(): Promise<void> {
     await this.world.invoke(COORDINATOR, 'finished' satisfies keyof Application);
     this.isDone = true;
+    this.isDoneSinceRestart = true;
   }
 
-  /** Starts the nodes `files`, `coordinator`, `w1`, `w2`, and so on. Give `inputs` or `lengths`. */
-  startJob({ app = 'wordCount', reducers = 2, workers = 1, ...texts }: JobSetup): void {
+  /**
+   * Starts the nodes `files`, `coordinator`, `w1`, `w2`, and so on. Give `inputs` or `lengths`. The
+   * defaults are 'wordCount', one worker and two reducers (one to three with `variesSetup`).
+   */
+  startJob(job: JobSetup): void {
+    const defaultReducers = varyJob(this, this.scenario);
+    const { app = 'wordCount', reducers = defaultReducers, workers = 1, ...texts } = job;
     const files = texts.inputs ?? this.#drawInputs(texts.lengths ?? []);
     const inputs = Object.keys(files);
     this.workers = Array.from({ length: workers }, (_, i) => `w${i + 1}`);

@@ -1,0 +1,122 @@
+/**
+ * The end of a Lab 1 scenario. It only makes calls: `answers-eventually` fails the run long
+ * before one could return `unknown`, and `results-match-ledger` checks the values.
+ */
+import type { Millis, NodeId } from '#harness';
+import { DEADLINE } from '../../../../labs/lab1-rpc/types.ts';
+import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
+import type { BankStory } from './bank-story.ts';
+import { chooseLateFaults } from './setup.ts';
+import type { DrawnCall } from './wide-calls.ts';
+
+/** With a slower bank, a correct program may miss the four-second limit for an answer. */
+const MAX_THINK: Millis = 500;
+/** If a node has many clients, only the first few and the last make a call. */
+const MAX_CLIENTS = 4;
+/** `paid-once` checks at each save that no payment is dropped, so a sample is enough. */
+const MAX_PAYMENTS = 8;
+const DEPOSIT = { method: 'deposit', args: { account: 'alice', amount: 1 } } as const;
+
+type Route = { readonly node: NodeId; readonly client: number | 'durable'; readonly to: NodeId };
+
+export async function runFinalCheck(story: BankStory, scenario: Scenario): Promise<void> {
+  const step = lastStepOf(scenario);
+  story.isEnding = true;
+  const hasSlowBank = story.inventory.listNodes(({ think = 0 }) => think > MAX_THINK).length > 0;
+  // Ending the faults starts the time limit, which such a bank or a client without retries misses.
+  if (hasSlowBank || step < 'A3') {
+    await story.waitForCalls();
+    if (hasSlowBank || story.openCalls.size > 0) return;
+  }
+  story.note('Final check: all faults end, and the clients write and then read every account.');
+  story.nemesis.stop();
+  await story.waitForCalls(DEADLINE);
+  const routes = listRoutes(story);
+  // These calls come first, because a restart could revive a client or server that is stuck.
+  for (const route of routes) await completeCall(story, route, DEPOSIT);
+  const hadFaults = await injectLateFaults(story, scenario);
+  if (step >= 'D3') await readOutcomes(story);
+  for (const route of new Map(routes.map((one) => [one.to, one])).values())
+    for (const call of listReads(story, route.to)) await completeCall(story, route, call);
+  if (hadFaults) for (const route of routes) await completeCall(story, route, DEPOSIT);
+}
+
+/** A node is down during the final check only if the scenario crashed it permanently. */
+const isUp = ({ world }: BankStory, id: NodeId): boolean => Boolean(world.nodes.get(id)?.life);
+
+/** The first `max - 1` items, and the last. */
+const takeSample = <T>(items: readonly T[], max: number): T[] =>
+  items.filter((_, i) => i < max - 1 || i === items.length - 1);
+
+/** Pairs each client with each bank whose messages it can authenticate. */
+function listRoutes(story: BankStory): Route[] {
+  const { inventory } = story;
+  const banks = inventory.listNodes(({ server }) => server);
+  return [...inventory.nodes].flatMap(([node, { clients = 0, durable, keys }]) => {
+    const indexes = Array.from({ length: clients }, (_, i) => i);
+    const sample = takeSample(indexes, MAX_CLIENTS);
+    const callers = durable ? ['durable' as const, ...sample] : sample;
+    const canReach = (to: NodeId): boolean => {
+      const theirs = inventory.nodes.get(to)?.keys;
+      if (!keys && !theirs) return true;
+      return keys?.[to] !== undefined && keys[to] === theirs?.[node];
+    };
+    const reachable = banks.filter(
+      (to) => to !== node && canReach(to) && isUp(story, node) && isUp(story, to),
+    );
+    return reachable.flatMap((to) => callers.map((client) => ({ node, client, to })));
+  });
+}
+
+/** An owner can be read only by replacing it, and a payment only by submitting it again. */
+function listReads({ inventory }: BankStory, bank: NodeId): DrawnCall[] {
+  const { accounts, ownedAccounts, payments } = inventory.dataAt(bank);
+  const owner = 'auditor';
+  return [
+    ...[...accounts].map((account) => ({ method: 'balance', args: { account } })),
+    ...[...ownedAccounts].map((account) => ({ method: 'setOwner', args: { account, owner } })),
+    ...takeSample([...payments.values()], MAX_PAYMENTS).map((args) => ({
+      method: 'putPayment',
+      args,
+    })),
+  ] as DrawnCall[];
+}
+
+async function readOutcomes(story: BankStory): Promise<void> {
+  for (const node of story.inventory.nodes.keys()) {
+    const { accepted, forgotten } = story.inventory.intentsOf(node);
+    for (const intent of accepted) {
+      if (forgotten.has(intent) || !isUp(story, node)) continue;
+      let isAnswered = false;
+      void story.outcome(node, intent).then(() => (isAnswered = true));
+      // The scenario's own tasks may still forget the intent. Then no answer is owed.
+      await story.until(() => isAnswered || forgotten.has(intent));
+    }
+  }
+}
+
+/** Returns whether this seed has any late faults. */
+async function injectLateFaults(story: BankStory, scenario: Scenario): Promise<boolean> {
+  const { restarts, repeatsMessages } = chooseLateFaults(story, scenario);
+  if (!repeatsMessages) return false;
+  if (restarts.length > 0) {
+    for (const node of restarts) story.world.beginFault({ kind: 'crash', node }, { for: 1 });
+    await story.sleepWhileStarted(2);
+    story.world.declareCalm();
+  }
+  story.note('Late duplicates of earlier messages arrive.');
+  for (const copy of story.lateCopies) copy.release();
+  // A server may work on duplicates one at a time, which must not count against the next call.
+  const thinkTimes = [...story.inventory.nodes.values()].map(({ think = 0 }) => think);
+  await story.sleep(100 + story.lateCopies.length * Math.max(0, ...thinkTimes));
+  return true;
+}
+
+/** Calls are made one at a time, because overlapping calls aren't required until step B4. */
+async function completeCall(story: BankStory, route: Route, call: DrawnCall): Promise<unknown> {
+  const { node, client, to } = route;
+  if (client !== 'durable') return story.call(node, call.method, call.args, { client, to });
+  const memo = story.nextMemo();
+  await story.intend(node, `final ${memo}`, call.method, { memo, ...call.args }, to);
+  return story.outcome(node, `final ${memo}`);
+}

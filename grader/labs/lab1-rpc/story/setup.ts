@@ -1,0 +1,54 @@
+/** What varies by seed in Lab 1's scenarios. `drawWrite` varies the kind of call. */
+import { createDice, type NodeId } from '#harness';
+import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
+import { ANSWER_DEADLINE } from '../rules/deadlines.ts';
+import type { BankStory } from './bank-story.ts';
+
+/** A run's nth message is copied with probability COPY_RATE / (n + COPY_RATE). */
+const COPY_RATE = 4;
+
+/** The faults that the final check injects once it has seen that everything works. */
+export function chooseLateFaults(
+  story: BankStory,
+  scenario: Scenario,
+): { readonly repeatsMessages: boolean; readonly restarts: readonly NodeId[] } {
+  const step = lastStepOf(scenario);
+  const choice = story.vary('late faults', ['none', 'restarts', 'repeats', 'none']);
+  const survivors = story.inventory.listNodes(
+    ({ server, durable }) => step >= (durable ? 'D3' : 'C1') && server !== 'given',
+  );
+  return {
+    repeatsMessages: choice !== 'none' && step >= 'B4',
+    restarts: choice === 'restarts' ? survivors : [],
+  };
+}
+
+/** If the final check will repeat messages, collects a sample of them in `story.lateCopies`. */
+export function keepCopies(story: BankStory, scenario: Scenario): void {
+  const dice = createDice(story.seed, 'late copies');
+  let isWanted: boolean | undefined;
+  let sent = 0;
+  story.on('send', ({ node, to, number, forged }) => {
+    isWanted ??= chooseLateFaults(story, scenario).repeatsMessages;
+    if (!isWanted || forged || story.isEnding) return;
+    if (story.inventory.nodes.get(to)?.server === 'given') return;
+    if (!dice.chance(COPY_RATE / (sent++ + COPY_RATE))) return;
+    // The nemesis would release the copy too early, at the next `endAllFaults`.
+    const match = { from: node, to, number };
+    story.lateCopies.push(story.world.intervene({ kind: 'hold', copy: true }, match));
+  });
+}
+
+/**
+ * Ends a randomized scenario's faults. On a quarter of the seeds, the `stalled` nodes are paused
+ * instead, and the others must answer their calls without them.
+ */
+export async function recoverWithout(story: BankStory, stalled: readonly NodeId[]): Promise<void> {
+  story.nemesis.stop();
+  if (!story.vary('partial recovery', [false, false, false, true])) return;
+  story.note(`${stalled.join(' and ')} stop responding. Calls between the others must succeed.`);
+  const pauses = stalled.map((node) => story.world.beginFault({ kind: 'pause', node }));
+  story.world.declareCalm();
+  await story.sleep(1.5 * ANSWER_DEADLINE);
+  for (const end of pauses) end();
+}

@@ -1,0 +1,55 @@
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { gradingFolder, solutionEntry } from '../../../engine/paths.ts';
+import type { OwnTest } from '../../../kit/own-test.ts';
+import { startTraffic, type BankStory } from '../../../labs/lab1-rpc/story/index.ts';
+import type { MapReduceStory } from '../../../labs/lab2-mapreduce/story/index.ts';
+import { findLab, runScenario } from '../../../labs/run-scenario.ts';
+
+/** Returns the violated rule, or else the verdict. Seed 2 has Lab 1's restarts and duplicates. */
+async function judge(
+  id: string,
+  options: Omit<OwnTest, 'title'>,
+  mutant?: string,
+): Promise<string> {
+  const lab = findLab(id);
+  const entry = mutant ? path.join(gradingFolder(lab), `mutants/${mutant}.ts`) : solutionEntry(lab);
+  const { run } = await runScenario({ title: '', ...options }, { lab: id, entry, seed: 'test/2' });
+  return run.violation?.rule ?? run.error ?? run.verdict;
+}
+
+const OPTED_IN = { finalCheck: true, variesSetup: true };
+
+async function abandonBank(story: BankStory): Promise<void> {
+  story.addBank();
+  story.addBank({}, 'branch');
+  story.addNode('c1', { clients: 2, durable: true });
+  startTraffic(story, { nodes: ['c1'], clients: 2, open: 4, gap: 50, calls: Infinity });
+  await story.sleep(100);
+  story.world.beginFault({ kind: 'crash', node: 'branch' });
+  story.nemesis.crash('bank');
+  story.nemesis.beginFaultWhen(
+    { event: 'send', node: 'bank', nth: 2 },
+    { kind: 'crash', node: 'c1' },
+    60_000,
+  );
+}
+
+async function abandonJob(story: MapReduceStory): Promise<void> {
+  story.startJob({ lengths: [100, 400, 400], workers: 2 });
+  await story.until(() => story.mappedInputs.size === 2);
+  for (const worker of story.workers) story.nemesis.crash(worker);
+}
+
+test.each([
+  ['lab1', abandonBank, 'c20-reads-from-an-empty-cache', 'results-match-ledger'],
+  ['lab2', abandonJob, 'mr-16-lost-output-stays-lost', 'finishes'],
+])('%s checks a custom scenario that ends mid-fault, if asked', async (lab, run, mutant, rule) => {
+  expect(await judge(lab, { run, ...OPTED_IN })).toBe('pass');
+  expect(await judge(lab, { run, ...OPTED_IN }, mutant)).toBe(rule);
+  expect(await judge(lab, { run }, mutant)).toBe('pass');
+});
+
+test.each(['lab1', 'lab2'])("%s's final check accepts a run without nodes", async (lab) => {
+  expect(await judge(lab, { run: async () => {}, ...OPTED_IN })).toBe('pass');
+});
