@@ -48,7 +48,8 @@ test.each(['1a-swarm', '1b-swarm', '1c-storm', '1d-storm'])(
     const entry = pool.suite.find((one) => one.id === id);
     if (!entry) throw new Error(id);
     for (const seed of [createSeed(id, 1), createSeed(id, 2)]) {
-      const recorded = await runScenario(entry.scenario, {
+      const scenario = { finalCheck: true, variesSetup: true, ...entry.scenario };
+      const recorded = await runScenario(scenario, {
         lab: lab.id,
         entry: solutionEntry(lab),
         seed,

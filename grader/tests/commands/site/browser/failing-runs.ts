@@ -25,7 +25,8 @@ export async function collectFailingRuns(lab: Lab, count: number): Promise<Recor
     if (!mutant || id === undefined || !scenario) continue;
     for (let number = 1; number <= Math.max(MAX_SEEDS, scenario.seeds ?? 0); number++) {
       const options = { lab: lab.id, entry: mutant.entry, seed: createSeed(id, number) };
-      const { run, events } = await runScenario(scenario, options);
+      const asGraded = { finalCheck: true, variesSetup: true, ...scenario };
+      const { run, events } = await runScenario(asGraded, options);
       if (!run.violation) continue;
       runs.push({ name: mutant.name, events, eventCount: events.length, digest: run.digest });
       break;
