@@ -19,21 +19,30 @@ function maskNumbers(text: string): string {
   return masked;
 }
 
-function listFeatures(name: string, value: Plain | undefined, depth: number): string[] {
-  if (typeof value === 'boolean' || value === null) return [`${name}=${value}`];
-  if (typeof value === 'string')
-    return TAGS.has(name) && value.length <= MAX_TAG_LENGTH ? [maskNumbers(value)] : [];
-  if (Array.isArray(value)) return value.length > 0 ? [`${name}[]`] : [];
-  if (!isFields(value) || depth === MAX_DEPTH) return [];
-  const names = Object.keys(value);
-  // An object with this many fields is a data table, so its keys don't identify a message type.
-  if (names.length > MAX_FIELDS) return [];
-  return names.flatMap((field) => listFeatures(field, value[field] as Plain, depth + 1));
+/** Appends to `found`, because this runs for every message and `flatMap` is slow. */
+function addFeatures(found: string[], name: string, value: Plain | undefined, depth: number): void {
+  if (typeof value === 'boolean' || value === null) found.push(`${name}=${value}`);
+  else if (typeof value === 'string') {
+    if (TAGS.has(name) && value.length <= MAX_TAG_LENGTH) found.push(maskNumbers(value));
+  } else if (Array.isArray(value)) {
+    if (value.length > 0) found.push(`${name}[]`);
+  } else if (isFields(value) && depth < MAX_DEPTH) {
+    const names = Object.keys(value);
+    // An object with this many fields is a data table, so its keys don't identify a message type.
+    if (names.length > MAX_FIELDS) return;
+    for (const field of names) addFeatures(found, field, value[field] as Plain, depth + 1);
+  }
 }
 
 /** Classifies a message, for example as `rpc-reply AppendEntries success=false`. */
-export const kindOfMessage = (message: Plain): string => listFeatures('kind', message, 0).join(' ');
+export function kindOfMessage(message: Plain): string {
+  const features: string[] = [];
+  addFeatures(features, 'kind', message, 0);
+  return features.join(' ');
+}
 
 /** Classifies a save by the cells (keys on disk) that it writes, for example as `log snapshot`. */
-export const kindOfSave = (cells: Cells): string =>
-  [...new Set(Object.keys(cells).map(maskNumbers))].toSorted().join(' ');
+export function kindOfSave(cells: Cells): string {
+  const names = Object.keys(cells).map(maskNumbers);
+  return (names.length > 1 ? [...new Set(names)].toSorted() : names).join(' ');
+}
