@@ -7,6 +7,8 @@ import { argumentsOf, type CallArguments } from './calls.ts';
 /** These notes mark when traffic counts. Saved failures store them, so don't reword. */
 export const COUNT_BEGINS = 'from now on, messages and bytes are counted';
 export const COUNT_ENDS = 'the count of messages and bytes ends';
+/** Nothing after this note counts as a cost. */
+export const FINAL_CHECK_BEGINS = 'The final check begins.';
 
 /** Messages and bytes for each write; delays in ms. Missing if a run has not measured them. */
 export type GossipCosts = {
@@ -37,6 +39,7 @@ export class CostMeter {
   /** One for each timed add that all replicas have shown. */
   readonly delays: Delay[] = [];
   longest: Delay | undefined;
+  isStopped = false;
   #count: 'not begun' | 'running' | 'ended' = 'not begun';
   readonly #up = new Set<NodeId>();
   readonly #open = new Map<number, CallArguments>();
@@ -54,8 +57,10 @@ export class CostMeter {
   }
 
   observe(event: TraceEvent): void {
+    if (this.isStopped) return;
     switch (event.type) {
       case 'note':
+        this.isStopped = event.text === FINAL_CHECK_BEGINS;
         if (event.text === COUNT_BEGINS) this.#count = 'running';
         if (event.text === COUNT_ENDS) this.#count = 'ended';
         return;

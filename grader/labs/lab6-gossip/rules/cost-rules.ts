@@ -27,7 +27,7 @@ export class CostRules extends Rules<GossipContext> implements Monitor {
   readonly #sent = new Map<string, { messages: number; bytes: number }>();
 
   observe(event: TraceEvent): void {
-    if (!this.#limits) return;
+    if (!this.#limits || this.#meter.isStopped) return;
     this.#meter.observe(event);
     if (event.type !== 'send') return;
     const { messages = 0, bytes = 0 } = this.#sent.get(event.node) ?? {};

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, setUpReplicas } from '#kit/lab6';
 import { AWKWARD_KEYS, drawKeys, isNthSeed, splitTexts } from '#kit/wide';
 
 export default defineScenario({
@@ -10,7 +10,7 @@ export default defineScenario({
   witnesses: { added: 'all adds were confirmed' },
   async run(story) {
     const { dice } = story;
-    const replicas = story.startReplicas(3);
+    const replicas = await setUpReplicas(story);
     // Keys and items come from the same texts, so that a program which joins them confuses some.
     const texts = dice.shuffled(AWKWARD_KEYS).filter((_, i) => i % 2 === 0);
     const keys = [...drawKeys(dice, 8, { maxLength: 200 }), '__proto__', 'constructor', ''];
@@ -29,7 +29,6 @@ export default defineScenario({
       await story.read(node, key);
       if ((await story.add(node, key, value)) === 'done') confirmed++;
     }
-    await story.healAndRead();
     story.witness('added', confirmed === adds.length);
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, setUpReplicas, untilConverged } from '#kit/lab6';
 
 export default defineScenario({
   steps: ['A2'],
@@ -8,13 +8,13 @@ export default defineScenario({
   shape: 'story',
   witnesses: { crossed: 'an add reached the other end of the chain' },
   async run(story) {
-    const [a, b, c, d, e] = story.startReplicas(5);
+    const [a, b, c, d, e] = await setUpReplicas(story, { replicas: 5 });
     story.partition([a], [c, d, e]);
     story.partition([b], [d, e]);
     story.partition([c], [e]);
     await story.add(a, 'basket', 'tea');
     await story.add(e, 'basket', 'jam');
-    await story.waitAndRead();
+    await untilConverged(story);
     story.witness('crossed', await story.isShown(e, 'basket', 'tea'));
   },
 });

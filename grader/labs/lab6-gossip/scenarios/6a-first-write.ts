@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, setUpReplicas } from '#kit/lab6';
 
 export default defineScenario({
   steps: ['A1'],
@@ -8,13 +8,12 @@ export default defineScenario({
   shape: 'story',
   witnesses: { shown: 'all replicas showed the items' },
   async run(story) {
-    const [a, b] = story.startReplicas(3);
+    const [a, b] = await setUpReplicas(story);
     await story.read(a, 'basket');
     await story.add(a, 'basket', 'tea');
     await story.read(a, 'basket');
     await story.add(b, 'basket', 'jam');
     await story.add(b, 'wishes', 'egg');
-    await story.healAndRead();
     story.witness('shown', await story.untilShownEverywhere('basket', 'tea'));
   },
 });

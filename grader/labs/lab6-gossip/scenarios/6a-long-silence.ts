@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, healAndConverge, setUpReplicas } from '#kit/lab6';
 import { drawDuration, seedNumber } from '#kit/wide';
 
 export default defineScenario({
@@ -11,7 +11,7 @@ export default defineScenario({
   seeds: 6,
   async run(story) {
     const { dice, nemesis } = story;
-    const [a, b, c] = story.startReplicas(3);
+    const [a, b, c] = await setUpReplicas(story);
     await story.add(a, 'basket', 'tea');
     await story.untilShownEverywhere('basket', 'tea');
     // A program may fall asleep when all agree, or give up on a peer that is silent.
@@ -23,7 +23,7 @@ export default defineScenario({
     for (let i = 1; i <= (isLong ? 1 : 150); i++)
       await story.add(i % 10 === 0 ? c : b, 'wishes', `w${i}`);
     await story.sleep(isLong ? dice.between(300_000, 700_000) : dice.between(5000, 70_000));
-    await story.healAndRead();
+    await healAndConverge(story);
     story.witness('back', await story.isShown(a, 'wishes', 'w1'));
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, healAndConverge, setUpReplicas } from '#kit/lab6';
 
 export default defineScenario({
   steps: ['A2'],
@@ -10,7 +10,7 @@ export default defineScenario({
   async run(story) {
     const { dice, nemesis } = story;
     story.on('drop', () => story.witness('lost'));
-    const replicas = story.startReplicas(3);
+    const replicas = await setUpReplicas(story);
     nemesis.setDials({ loss: 0.5 });
     for (let i = 1; i <= 15; i++) {
       await story.add(dice.pick(replicas), 'basket', `item${i}`);
@@ -18,7 +18,7 @@ export default defineScenario({
     }
     await story.sleep(2000);
     await story.untilWitnessed('lost');
-    await story.healAndRead();
+    await healAndConverge(story);
 
     story.note(`${replicas[0]} is cut off during one add. During the next one, it can only send.`);
     const isolation = nemesis.isolate(replicas[0]);
@@ -28,6 +28,5 @@ export default defineScenario({
     isolation.end();
     await story.add(replicas[0], 'basket', 'next');
     await story.sleep(1000);
-    await story.healAndRead();
   },
 });

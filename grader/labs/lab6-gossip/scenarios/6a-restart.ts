@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, setUpReplicas, untilConverged } from '#kit/lab6';
 import { OVER_256, isNthSeed, restartAgainAndAgain } from '#kit/wide';
 
 export default defineScenario({
@@ -10,7 +10,7 @@ export default defineScenario({
   witnesses: { passedOn: 'an add reached a replica while its origin was down' },
   async run(story) {
     const { nemesis } = story;
-    const [a, b, c] = story.startReplicas(3);
+    const [a, b, c] = await setUpReplicas(story, { replicas: 3 });
     await story.add(b, 'basket', 'tea');
     await story.untilShown(a, 'basket', 'tea');
     const isolation = nemesis.isolate(a);
@@ -30,8 +30,7 @@ export default defineScenario({
     nemesis.crash(a);
     await story.restart(b);
     absence.end();
-    await story.waitAndRead();
+    await untilConverged(story);
     story.witness('passedOn', await story.isShown(c, 'basket', 'oil'));
-    await story.healAndRead();
   },
 });

@@ -1,5 +1,5 @@
 import { reorderingLink } from '#harness';
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, setUpReplicas } from '#kit/lab6';
 
 export default defineScenario({
   steps: ['B1'],
@@ -11,7 +11,7 @@ export default defineScenario({
   async run(story) {
     const { dice, nemesis } = story;
     story.on('deliver', ({ copy }) => story.witness('again', copy > 0));
-    const replicas = story.startReplicas(3);
+    const replicas = await setUpReplicas(story);
     nemesis.setDials({ ...reorderingLink, duplication: 0.5 });
     // Each sum of powers of -3 has only one explanation. Every replica counts up and down.
     const amounts = Array.from({ length: 9 }, (_, i) => (-3) ** i);
@@ -27,6 +27,5 @@ export default defineScenario({
       await story.sleep(1000);
     }
     await story.untilWitnessed('again');
-    await story.healAndRead();
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario, type GossipStory } from '#kit/lab6';
+import { defineScenario, healAndConverge, setUpReplicas, type GossipStory } from '#kit/lab6';
 import { drawKeys, isNthSeed, splitTexts } from '#kit/wide';
 
 /** Two carts and their items read the same if they are joined. Only one item is removed. */
@@ -20,7 +20,7 @@ export default defineScenario({
   seeds: 4,
   async run(story) {
     const { dice } = story;
-    const [a, b] = story.startReplicas(3);
+    const [a, b] = await setUpReplicas(story);
     // With more than nine writes, the name of one may also be a part of another's name.
     const texts = dice.shuffled([...new Set(['', '__proto__', ...drawKeys(dice, 24)])]);
     for (const text of texts) {
@@ -34,7 +34,7 @@ export default defineScenario({
       await story.read(b, 'basket');
     }
     if (isNthSeed(story, 2)) await removeSplitTexts(story, a);
-    await story.healAndRead();
+    await healAndConverge(story);
     const found = await story.read(a, 'basket');
     story.witness('empty', Array.isArray(found) && found.length === 0);
   },

@@ -1,4 +1,4 @@
-import { defineScenario, type GossipStory } from '#kit/lab6';
+import { defineScenario, setUpReplicas, type GossipStory } from '#kit/lab6';
 import { drawDuration, seedNumber, OVER_128, isNthSeed } from '#kit/wide';
 
 async function removeManyAdds(story: GossipStory, node: string): Promise<void> {
@@ -18,7 +18,7 @@ export default defineScenario({
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;
-    const [a, b, c] = story.startReplicas(3);
+    const [a, b, c] = await setUpReplicas(story);
     const copies = nemesis.holdCopy({});
     for (const item of ['tea', 'egg']) await story.add(a, 'basket', item);
     await story.put(a, 'colour', 'red');
@@ -41,6 +41,5 @@ export default defineScenario({
     await story.waitAndRead();
     // The messages of the beginning arrive once more, when all replicas know of the removes.
     await story.restart(a);
-    await story.healAndRead();
   },
 });

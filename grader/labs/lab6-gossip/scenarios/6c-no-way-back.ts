@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, setUpReplicas } from '#kit/lab6';
 
 export default defineScenario({
   steps: ['C1'],
@@ -8,7 +8,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { stale: 'a session moved to a replica that still showed a removed item' },
   async run(story) {
-    const [a, b, c] = story.startReplicas(3);
+    const [a, b, c] = await setUpReplicas(story);
     await story.add(a, 'basket', 'tea');
     await story.untilShownEverywhere('basket', 'tea');
     story.nemesis.isolate(b);
@@ -25,7 +25,5 @@ export default defineScenario({
     await story.read(b, 'wishes', 'bob');
     await story.read(c, 'wishes', 'carol');
     await story.read(b, 'wishes', 'carol');
-    await story.healAndRead();
-    for (const session of ['alice', 'bob']) await story.read(b, 'basket', session);
   },
 });

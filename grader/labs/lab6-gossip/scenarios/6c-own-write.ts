@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, setUpReplicas } from '#kit/lab6';
 import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
@@ -7,10 +7,10 @@ export default defineScenario({
   title: 'a session that moves across a partition either reads its own write or is told to wait.',
   note: '26-merging#tokens',
   shape: 'story',
-  witnesses: { stale: 'a session moved to a replica that lacked its write, and was served later' },
+  witnesses: { stale: 'a session moved to a replica that lacked its write' },
   async run(story) {
     const { dice, nemesis } = story;
-    const [a, b] = story.startReplicas(3);
+    const [a, b] = await setUpReplicas(story);
     await story.sleep(5000);
     const isLongSilent = seedNumber(story) % 3 === 0;
     if (isLongSilent) {
@@ -34,9 +34,6 @@ export default defineScenario({
     await story.read(b, 'colour', 'alice');
     await story.increment(b, 'likes', 10, 'bob');
     await story.read(b, 'likes', 'bob');
-    await story.healAndRead();
-    await story.increment(b, 'likes', 100, 'bob');
-    const later = await story.read(b, 'colour', 'alice');
-    story.witness('stale', isStale && Array.isArray(later));
+    story.witness('stale', isStale);
   },
 });

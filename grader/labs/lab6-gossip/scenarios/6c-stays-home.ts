@@ -1,6 +1,7 @@
 import { defineScenario } from '#kit/lab6';
 
-const WRITES = 200;
+/** The final check makes the last two of the 200 writes that a run may have. */
+const WRITES = 198;
 
 export default defineScenario({
   steps: ['C1'],
@@ -20,7 +21,7 @@ export default defineScenario({
     for (let i = 1; i <= WRITES; i++) {
       if ((await story.put(a, `r${i}`, 'x', i % 10 === 0 ? 'bob' : 'alice')) === 'done')
         confirmed++;
-      if (i % 100 === 0) await story.restart(a);
+      if (i % (WRITES / 2) === 0) await story.restart(a);
     }
     story.witness('served', confirmed === WRITES);
     // However small the token is, it stands for the first write and for the last.
@@ -30,6 +31,5 @@ export default defineScenario({
     await story.read(b, 'r1', 'alice');
     // Only this scenario limits tokens, so they must not grow with reads or moves here either.
     for (let i = 1; i <= WRITES; i++) await story.read(story.dice.pick(replicas), `r${i}`, 'carol');
-    await story.readEverywhere();
   },
 });

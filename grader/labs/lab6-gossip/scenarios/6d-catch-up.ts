@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, healAndConverge, setUpReplicas } from '#kit/lab6';
 import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
@@ -10,7 +10,7 @@ export default defineScenario({
   witnesses: { back: 'the replica showed the last add that it had missed' },
   seeds: 3,
   async run(story) {
-    const [a, b] = story.startReplicas(3);
+    const [a, b] = await setUpReplicas(story, { allowsBacklog: false });
     story.nemesis.isolate(a);
     // As JSON, these characters take 6, 1 and 3 bytes.
     const filler = ['\u0001', '.', '\u8a9e'][seedNumber(story) % 3];
@@ -21,7 +21,7 @@ export default defineScenario({
     }
     await story.sleep(5000);
     await story.restart(b);
-    await story.healAndRead();
+    await healAndConverge(story);
     story.witness('back', await story.isShown(a, 'cart0', item(400)));
   },
 });

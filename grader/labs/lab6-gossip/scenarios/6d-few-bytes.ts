@@ -27,6 +27,5 @@ export default defineScenario({
       await story.sleep(30_000);
     });
     story.witness('counted', count.report().bytes !== undefined);
-    await story.readEverywhere();
   },
 });

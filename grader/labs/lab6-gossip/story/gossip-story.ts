@@ -10,6 +10,7 @@ import {
 } from '../../../../labs/lab6-gossip/types.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import type { OngoingFault } from '../../../kit/nemesis.ts';
+import { hasFinalCheck, lastStepOf, type Scenario } from '../../../kit/scenario.ts';
 import { Story } from '../../../kit/story.ts';
 import { isReadAnswer } from '../rules/answer-forms.ts';
 import { toQuery, type CallArguments } from '../rules/calls.ts';
@@ -35,6 +36,17 @@ export const PATIENCE: Millis = SPREAD_TIME + 500;
 export class GossipStory extends Story {
   /** The replicas' IDs: n1, n2, and so on. */
   replicas: readonly NodeId[] = [];
+  /** @internal How many writes have been attempted. */
+  writeCount = 0;
+  /** @internal Whether a replica has crashed since it started. */
+  hasCrashed = false;
+  /** @internal Every session that has made a call. */
+  readonly sessions = new Set<string>();
+  /** @internal Delivers the copies of old messages, if this seed has kept any. */
+  deliverLateCopies: (() => void) | undefined;
+  /** @internal Whether the final check follows the scenario. */
+  readonly hasFinalCheck: boolean;
+  readonly #scenario: Scenario | undefined;
   readonly #program: NodeProgram;
   readonly #queries = new Map<Key, Query>();
   /** How to end each call that has no answer so far. */
@@ -42,13 +54,31 @@ export class GossipStory extends Story {
   /** For reads and for writes: how many were answered, and how long the quickest took. */
   readonly #answered = new Map<string, { readonly count: number; readonly quickest: Millis }>();
 
-  constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
+  constructor(
+    world: World,
+    witnesses: Readonly<Record<string, string>>,
+    program: NodeProgram,
+    scenario?: Scenario,
+  ) {
     super(world, witnesses);
+    this.#scenario = scenario;
+    this.hasFinalCheck = scenario !== undefined && hasFinalCheck(scenario);
     this.#program = program;
-    this.on('crash', ({ node }) => {
+    this.on('crash', ({ node, at }) => {
+      this.hasCrashed ||= at > 0;
       for (const [cutOff, callee] of this.#open)
         if (callee === node) void this.sleep(0).then(cutOff);
     });
+  }
+
+  /** @internal The scenario's last step, such as 'A2'. */
+  get step(): string {
+    return this.#scenario ? lastStepOf(this.#scenario) : 'A1';
+  }
+
+  /** @internal Every key that was used, with its type, in order of first use. */
+  get queries(): readonly Query[] {
+    return [...this.#queries.values()];
   }
 
   /** Starts 2 to 25 replicas, and returns their IDs in random order. */
@@ -119,6 +149,8 @@ export class GossipStory extends Story {
 
   #call(node: NodeId, method: string, args: CallArguments): Promise<Plain | undefined> {
     this.#declareKey(toQuery(args[0]));
+    if (method === 'write') this.writeCount++;
+    if (args[1] !== null) this.sessions.add(args[1]);
     const { promise, resolve } = deferred<Plain | undefined>();
     const calledAt = this.now();
     const end = (answer?: Plain): void => {

@@ -5,12 +5,15 @@ import { createDefineScenario } from '../../../kit/own-test.ts';
 import { lab6Rules } from '../rules/index.ts';
 import { createReplicaBoot } from './boot.ts';
 import { GossipStory } from './gossip-story.ts';
+import { runFinalCheck } from './final-check.ts';
 import { findStates } from './find-states.ts';
 import { labels } from './labels.ts';
 
 export type { GossipCosts } from '../rules/cost-meter.ts';
 export { GossipStory, type ReadResult, type WriteResult } from './gossip-story.ts';
 export { DISTANT_LINK, limitCosts, measureCosts, runLoad, type LoadOptions } from './load.ts';
+export { healAndConverge, untilConverged } from './convergence.ts';
+export { setUpReplicas, type SetupOptions } from './setup.ts';
 export { runSwarm, type SwarmOptions } from './swarm.ts';
 export { endBeforeArrival, endOneOfTwins } from './merge-stories.ts';
 export { crashAfterUnusualSaves } from './unusual-saves.ts';
@@ -20,7 +23,9 @@ export const defineScenario = createDefineScenario<GossipStory>();
 
 export const kit: LabKit = {
   rules: lab6Rules,
-  createStory: (world, { witnesses }, program) => new GossipStory(world, witnesses, program),
+  createStory: (world, scenario, program) =>
+    new GossipStory(world, scenario.witnesses, program, scenario),
+  runFinalCheck,
   createBoot: createReplicaBoot,
   createMessageNamer: () => defaultMessageName,
   labels,

@@ -91,7 +91,9 @@ async function crashBusiest(story: GossipStory, add: (item: Item) => Promise<voi
   const before = new Map(replicas.map((node) => [node, sentBy(node)]));
   await story.sleep(Math.max(0, crashTime - story.now()));
   const bytesOf = (node: NodeId): number => sentBy(node) - (before.get(node) ?? 0);
-  nemesis.crash(replicas.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a)));
+  const node = replicas.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
+  // The crash is permanent, so the final check must not end it along with the nemesis's faults.
+  (story.hasFinalCheck ? world : nemesis).beginFault({ kind: 'crash', node });
 }
 
 /** Most adds are not timed, so a replica might drop them, or be slow with them. */

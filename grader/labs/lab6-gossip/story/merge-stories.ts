@@ -1,6 +1,8 @@
 /** Stories that are the same for a cart and for a register. */
 import { isNthSeed } from '../../../kit/wide/index.ts';
+import { healAndConverge } from './convergence.ts';
 import type { GossipStory } from './gossip-story.ts';
+import { setUpReplicas } from './setup.ts';
 
 type Kind = 'add' | 'put';
 
@@ -12,7 +14,9 @@ const endWrite = (story: GossipStory, kind: Kind, node: string, key: string, tex
  * @returns whether the write reached the replica that ended it
  */
 export async function endBeforeArrival(story: GossipStory, kind: Kind): Promise<boolean> {
-  const [a, b, c] = story.startReplicas(3);
+  const [a, b, c] = story.variesSetup
+    ? await setUpReplicas(story, { replicas: 3 })
+    : story.startReplicas(3);
   const key = kind === 'add' ? 'basket' : 'colour';
   story.partition([a], [c]);
   const cut = story.partition([b], [c]);
@@ -25,7 +29,7 @@ export async function endBeforeArrival(story: GossipStory, kind: Kind): Promise<
   if (isNthSeed(story, 2)) story.nemesis.cutOneWay(c, b);
   await endWrite(story, kind, b, key, 'old');
   await story.sleep(1000);
-  await story.healAndRead();
+  await healAndConverge(story);
   return hasArrived;
 }
 
@@ -44,5 +48,5 @@ export async function endOneOfTwins(story: GossipStory, kind: Kind): Promise<voi
   isolation.end();
   await story.untilShown(c, 'signs', 'sent');
   await endWrite(story, kind, a, 'twins', 'same');
-  await story.healAndRead();
+  await healAndConverge(story);
 }

@@ -86,7 +86,7 @@ async function keepApart(story: GossipStory): Promise<void> {
   await story.sleep(lasting * story.dice.between(0.8, 1));
 }
 
-/** Heals the world. Then every session must be served, and every replica must have saved it all. */
+/** The ending of a swarm without a final check: heals, calls the sessions, restarts and reads. */
 async function endSwarm(
   story: GossipStory,
   queries: readonly Query[],
@@ -125,7 +125,7 @@ async function visit(
 const drawIsGuest = (story: GossipStory, hasSessions: boolean): boolean =>
   story.dice.chance(hasSessions && story.slowCallTime > 0 ? 0.6 : 0.25);
 
-/** Starts from 2 to 5 replicas, and tells the whole story. */
+/** Runs a swarm on 2 to 5 replicas. If a final check follows, it returns with faults active. */
 export async function runSwarm(story: GossipStory, options: SwarmOptions): Promise<SwarmCounts> {
   const { types, hasRemoves = false, hasSessions = false } = options;
   const { dice, nemesis } = story;
@@ -171,6 +171,6 @@ export async function runSwarm(story: GossipStory, options: SwarmOptions): Promi
     await story.sleep(dice.between(0, 1.5));
     nemesis.crash(client.node, { for: drawDuration(dice, 1, 400) });
   }
-  await endSwarm(story, queries, hasSessions ? CLIENTS : []);
+  if (!story.hasFinalCheck) await endSwarm(story, queries, hasSessions ? CLIENTS : []);
   return counts;
 }

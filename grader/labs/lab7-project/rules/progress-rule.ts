@@ -10,7 +10,7 @@ import { CLAIM, describeCall, proveCall, type ClaimProbe } from './calls.ts';
 const LONG_WAIT: Millis = 1000;
 
 /** How many servers the others must do without. */
-function countSpare({ survives, servers }: ClaimProbe): number {
+export function countSpare({ survives, servers }: ClaimProbe): number {
   if (survives.includes('death')) return Math.floor((servers - 1) / 2);
   return survives.includes('failover') ? 1 : 0;
 }

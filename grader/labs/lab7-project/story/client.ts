@@ -3,6 +3,7 @@ import type { Key, Text, Value, Workload } from '../../../../labs/lab7-project/t
 import { seedNumber } from '../../../kit/wide/index.ts';
 import type { Need } from './boot.ts';
 import type { Cast, ProjectStory } from './project-story.ts';
+import { varyBacklog } from './setup.ts';
 
 /** Reads and writes in the words of any of the three services, so that they share their worlds. */
 export class Client {
@@ -45,6 +46,8 @@ export class Client {
     story.world.declareCalm();
     await this.write(story.dice.pick(story.servers), key);
     story.pace = story.now() - began;
+    for (const write of varyBacklog(story))
+      await this.overwrite(story.dice.pick(story.servers), ...write);
   }
 
   /** A decision is read by proposing something else. */

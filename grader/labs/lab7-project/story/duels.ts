@@ -13,6 +13,7 @@ import {
 } from '../../../kit/wide/index.ts';
 import type { Client } from './client.ts';
 import { SLOW_NETWORK } from './project-story.ts';
+import { endsAbruptly } from './setup.ts';
 
 type Duel = {
   readonly client: Client;
@@ -64,7 +65,7 @@ function beginFaults({ client: { story }, has }: Duel): OngoingFault[] {
     );
 }
 
-async function fight(duel: Duel, key: Key): Promise<void> {
+async function fight(duel: Duel, key: Key, isCutShort: boolean): Promise<void> {
   const { client, scale } = duel;
   const { story } = client;
   const { dice, servers } = story;
@@ -73,19 +74,26 @@ async function fight(duel: Duel, key: Key): Promise<void> {
   if (dice.chance(0.3)) rivals.push(dice.pick(rivals));
   const call = (node: NodeId, writes: number): Promise<void> =>
     dice.chance(writes) ? client.write(node, key) : client.read(node, key);
+  let isOver = false;
   const calls = rivals.map(async (rival) => {
     await story.sleep(dice.uniform() ** 2 * scale);
     await call(rival, 0.6);
     if (client.workload === 'consensus') return;
-    for (let i = dice.integer(1, 2); i > 0; i--) await call(dice.pick(servers), 0.2);
+    for (let i = dice.integer(1, 2); i > 0; i--) if (!isOver) await call(dice.pick(servers), 0.2);
   });
+  if (isCutShort) {
+    await story.sleep(scale);
+    await story.waitFor(Promise.all(calls), drawDuration(dice, 1, 1000));
+    isOver = true;
+    return;
+  }
   // A slow program gets the time for each of its calls.
   await story.waitFor(Promise.all(calls), 2500 + 2 * story.pace);
   for (const fault of faults) fault.end();
   await story.waitFor(client.read(dice.pick(servers), key), 500);
 }
 
-/** All that is left must answer, also on the slowest calm network. */
+/** The ending of a swarm without a final check: two of the remaining servers must answer. */
 export async function calmDown(client: Client, key: Key, cutOff: readonly NodeId[]): Promise<void> {
   const { story } = client;
   const { dice, nemesis, world } = story;
@@ -125,8 +133,9 @@ export async function fightDuels(
   const fatalKey = hasDeaths ? dice.pick(keys) : undefined;
   for (const key of keys) {
     if (key === fatalKey) duel.run.soon(duel.scale, () => minority.forEach((id) => story.kill(id)));
-    await fight(duel, key);
+    await fight(duel, key, key === keys.at(-1) && endsAbruptly(story));
   }
+  if (story.hasFinalCheck) return;
   const isCutOff = has('partition') && story.isClaimed('death') && dice.chance(0.5);
   await calmDown(client, dice.pick(keys), isCutOff ? minority : []);
 }

@@ -10,7 +10,9 @@ import {
   type Workload,
 } from '../../../../labs/lab7-project/types.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
+import { hasFinalCheck, lastStepOf, type Scenario } from '../../../kit/scenario.ts';
 import { Story } from '../../../kit/story.ts';
+import { STEPS } from '../lab.ts';
 import { CLAIM, type ClaimProbe } from '../rules/calls.ts';
 import { createServerBoot, type Need } from './boot.ts';
 
@@ -41,6 +43,19 @@ export class ProjectStory extends Story {
   answers = 0;
   /** How long a call took when nothing went wrong, if the run has had such a call. */
   pace: Millis = 0;
+  /** @internal The service that the servers provide. */
+  workload: Workload = 'register';
+  /** @internal How many calls have been made. */
+  callCount = 0;
+  /** @internal Every key that was used, and whether it hasn't been read since its last write. */
+  readonly keys = new Map<Key, { readonly calls: number; readonly isUnread: boolean }>();
+  /** @internal Delivers the copies of old messages, if this seed has kept any. */
+  deliverLateCopies: (() => void) | undefined;
+  /** @internal Whether the final check follows the scenario. */
+  readonly hasFinalCheck: boolean;
+  /** @internal Called when the servers have started, and their claims are known. */
+  onStarted: (() => void) | undefined;
+  readonly #scenario: Scenario | undefined;
   /** How many messages servers have sent while they had an open call. */
   #attempts = 0;
   readonly #claimed = new Set<Fault>();
@@ -48,8 +63,15 @@ export class ProjectStory extends Story {
   /** How to end each call that has no answer so far. */
   readonly #open = new Map<() => void, NodeId>();
 
-  constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
+  constructor(
+    world: World,
+    witnesses: Readonly<Record<string, string>>,
+    program: NodeProgram,
+    scenario?: Scenario,
+  ) {
     super(world, witnesses);
+    this.#scenario = scenario;
+    this.hasFinalCheck = scenario !== undefined && hasFinalCheck(scenario);
     this.#program = program;
     this.on('probe', ({ name, data }) => {
       if (name === CLAIM) for (const one of (data as ClaimProbe).survives) this.#claimed.add(one);
@@ -73,13 +95,22 @@ export class ProjectStory extends Story {
     for (const id of servers) this.world.addNode(id, boot, role);
     for (const id of servers) this.world.startNode(id);
     this.servers = servers;
+    this.workload = workload;
     await this.sleep(5);
+    this.onStarted?.();
     return servers as unknown as Cast;
   }
 
   /** Whether the program claims to survive this fault. */
   isClaimed(fault: Fault): boolean {
     return this.#claimed.has(fault);
+  }
+
+  /** @internal Whether the program claims this fault, and the scenario's step includes it. */
+  mayInject(fault: Fault): boolean {
+    if (!this.#scenario || !this.isClaimed(fault)) return false;
+    const step = Number(lastStepOf(this.#scenario).slice(1));
+    return step === STEPS.length || STEPS[step - 1]?.[1].includes(fault) === true;
   }
 
   /** Whether a server is running. */
@@ -120,8 +151,18 @@ export class ProjectStory extends Story {
     return this.#call(node, 'propose', [key, value]);
   }
 
-  #call(node: NodeId, method: string, args: readonly Value[]): Promise<Value | undefined> {
+  #call(
+    node: NodeId,
+    method: string,
+    args: readonly [Key, ...Value[]],
+  ): Promise<Value | undefined> {
     if (!this.isUp(node)) return this.sleep(5).then(() => undefined);
+    const calls = (this.keys.get(args[0])?.calls ?? 0) + 1;
+    this.keys.set(args[0], {
+      calls,
+      isUnread: method === 'propose' ? calls === 1 : method !== 'get',
+    });
+    this.callCount++;
     const { promise, resolve } = deferred<Value | undefined>();
     const end = (answer?: Plain): void => {
       this.#open.delete(end);
@@ -164,6 +205,12 @@ export class ProjectStory extends Story {
   settle(except: readonly NodeId[] = []): Promise<boolean> {
     const isSettled = (): boolean => [...this.#open.values()].every((id) => except.includes(id));
     return this.until(isSettled, 10 * ANSWER_TIME + 100);
+  }
+
+  /** @internal Returns a test of whether the calls that are open now have ended. */
+  watchOpenCalls(except: readonly NodeId[]): () => boolean {
+    const calls = [...this.#open].filter(([, node]) => !except.includes(node));
+    return () => calls.every(([end]) => !this.#open.has(end));
   }
 
   // ---- Faults ----

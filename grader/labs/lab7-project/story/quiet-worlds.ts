@@ -10,6 +10,7 @@ import {
 } from '../../../kit/wide/index.ts';
 import type { Client } from './client.ts';
 import { SLOW_NETWORK } from './project-story.ts';
+import { varyServerCount } from './setup.ts';
 
 const MEASURED_CALLS = 20;
 
@@ -32,7 +33,7 @@ export async function measureCalls(client: Client): Promise<void> {
   await story.sleep(25);
   story.measure('messages', messages / MEASURED_CALLS);
   story.measure('delay', delay / MEASURED_CALLS);
-  await client.readAt(servers, 'k0');
+  if (!story.hasFinalCheck) await client.readAt(servers, 'k0');
 }
 
 async function writeAwkwardTexts(client: Client): Promise<void> {
@@ -50,14 +51,15 @@ async function writeAwkwardTexts(client: Client): Promise<void> {
       }),
     );
   }
-  for (const key of keys) await client.read(dice.pick(servers), key);
+  if (!story.hasFinalCheck) for (const key of keys) await client.read(dice.pick(servers), key);
 }
 
 async function writeSplitTexts(client: Client): Promise<void> {
   const { dice, servers } = client.story;
   const pairs = splitTexts().flat();
   for (const [key, value] of pairs) await client.write(dice.pick(servers), key, value);
-  for (const [key] of pairs) await client.read(dice.pick(servers), key);
+  if (!client.story.hasFinalCheck)
+    for (const [key] of pairs) await client.read(dice.pick(servers), key);
 }
 
 /** As texts, 9 comes after 10, and 99 after 100. */
@@ -95,7 +97,8 @@ const LARGE_WORLDS = [writeSplitTexts, writeOftenToOneKey, openManyCalls, overla
 export async function useAnyText(client: Client): Promise<void> {
   const { story } = client;
   const run = LARGE_WORLDS[(seedNumber(story) % 20) - 2] ?? writeAwkwardTexts;
-  await client.startServers(run === overlapOnSlowNetwork ? 5 : 3);
+  const count = run === writeAwkwardTexts ? varyServerCount(story) : 3;
+  await client.startServers(run === overlapOnSlowNetwork ? 5 : count);
   if (run !== openManyCalls) story.world.declareCalm();
   await run(client);
 }

@@ -62,7 +62,7 @@ export class Stage {
     if (this.#hasRestarts) await Promise.all(nodes.map((node) => this.story.restart(node)));
   }
 
-  /** Reads within some majorities, ends the faults, and reads again. */
+  /** Reads within some majorities. Unless a final check follows, heals and reads again. */
   async finish(): Promise<void> {
     const { story, client } = this;
     const left = story.dice.shuffled(this.cast).filter((node) => story.isUp(node));
@@ -71,6 +71,7 @@ export class Stage {
         this.letMajorityTalk([node]);
         await story.waitFor(client.read(node, KEY), 600);
       }
+    if (story.hasFinalCheck) return;
     await story.heal();
     await client.readAt(left.slice(0, 3), KEY);
   }

@@ -47,6 +47,7 @@ export async function cutOffInTurn({ story, client, cast }: Stage): Promise<void
     await story.heal();
     await story.sleep(1000);
   }
+  if (story.hasFinalCheck) return;
   for (const i of absentees.keys()) await client.read(story.dice.pick(cast), `k${i}`);
 }
 

@@ -11,6 +11,7 @@ import { OVER_10, OVER_128 } from '../../../../kit/wide/index.ts';
 import type { Client } from '../client.ts';
 import { calmDown, fightDuels } from '../duels.ts';
 import type { ProjectStory } from '../project-story.ts';
+import { endsAbruptly } from '../setup.ts';
 import { drawHabits, type Habits } from './habits.ts';
 import { Switchboard } from './switchboard.ts';
 
@@ -209,7 +210,9 @@ export async function runTurns(client: Client, faults?: readonly Fault[]): Promi
     if (i === manyAt) await turns.writeMany();
     await turns.takeTurn(has('clock'));
   }
+  if (endsAbruptly(story)) return;
   for (let i = 0; i < 2 && mayGoOn(story); i++) await turns.readAll();
+  if (story.hasFinalCheck) return;
   // A server that has got stuck shows only when the others need it.
   if (has('death') && dice.chance(0.6))
     for (const node of servers.slice(0, Math.floor((servers.length - 1) / 2))) story.kill(node);

@@ -1,0 +1,51 @@
+/** Reads that give the rules a chance to see whether writes have spread. */
+import type { NodeId } from '#harness';
+import { PATIENCE, type GossipStory, type ReadResult } from './gossip-story.ts';
+
+/** In a large store, reading every key everywhere would dominate the grading time. */
+const MAX_READS = 200;
+
+const normalize = (found: ReadResult): string =>
+  JSON.stringify(typeof found === 'object' ? [...new Set(found)].toSorted() : found);
+
+/**
+ * Reads every key on these replicas, and returns whether they agree. In a large store, each of the
+ * older keys is read on only a few replicas.
+ */
+export async function compareReplicas(
+  story: GossipStory,
+  nodes: readonly NodeId[],
+): Promise<boolean> {
+  const { queries } = story;
+  const sampleSize = Math.max(2, Math.floor(MAX_READS / queries.length));
+  let isEqual = true;
+  for (const [i, query] of queries.entries()) {
+    const isSampled = i < queries.length - 1;
+    const readers = isSampled ? nodes.filter((_, j) => (i + j) % nodes.length < sampleSize) : nodes;
+    const results = await Promise.all(readers.map((node) => story.read(node, query)));
+    isEqual &&= new Set(results.map(normalize)).size <= 1;
+  }
+  return isEqual;
+}
+
+/**
+ * Like `story.waitAndRead`, but returns as soon as the replicas agree. If they never do, the last
+ * reads come late enough to violate `spreads`.
+ * @param nodes connected replicas; by default, all that are running
+ */
+export async function untilConverged(
+  story: GossipStory,
+  nodes: readonly NodeId[] = story.replicas.filter((node) => story.isUp(node)),
+): Promise<void> {
+  for (const ms of [0, 300, 1500, 3000, PATIENCE - 3000]) {
+    await story.sleep(ms);
+    if (await compareReplicas(story, nodes)) return;
+  }
+}
+
+/** Ends all faults and lets the writes spread. Only a final check makes it safe to stop early. */
+export async function healAndConverge(story: GossipStory): Promise<void> {
+  if (!story.hasFinalCheck) return story.healAndRead();
+  story.nemesis.endAllFaults();
+  await untilConverged(story);
+}

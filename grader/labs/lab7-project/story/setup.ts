@@ -1,0 +1,75 @@
+/** The parts of a Lab 7 run that vary by seed, in scenarios with `variesSetup`. */
+import { createDice } from '#harness';
+import type { Key, Text } from '../../../../labs/lab7-project/types.ts';
+import { copyMessages } from '../../../kit/copy-messages.ts';
+import { isDisturbance } from '../../../kit/disturbances.ts';
+import { AWKWARD_KEYS, drawText, OVER_10, seedNumber } from '../../../kit/wide/index.ts';
+import type { ProjectStory } from './project-story.ts';
+
+/** True on one seed in every `period`. */
+const isOneSeedIn = (story: ProjectStory, aspect: string, period: number): boolean =>
+  story.vary(aspect, [false, ...Array.from({ length: period - 1 }, (_, i) => i === period - 2)]);
+
+export const varyServerCount = (story: ProjectStory): number => story.vary('servers', [3, 4, 5]);
+
+/** The period is prime, so that it doesn't always pick the same plot of a scenario. */
+const hasBacklog = (story: ProjectStory): boolean =>
+  story.variesSetup && seedNumber(story) % (story.mayInject('restart') ? 17 : 37) === 11;
+
+/**
+ * Writes to make before the first fault. Only the final check reads their keys, so no later write
+ * can hide their loss. Steps with restarts use edge-case strings, which test the disk format.
+ */
+export function varyBacklog(story: ProjectStory): (readonly [Key, Text])[] {
+  if (!hasBacklog(story)) return [];
+  const dice = createDice(story.seed, 'backlog');
+  const firstKey = seedNumber(story) % 2 === 0 ? '__proto__' : '';
+  return Array.from({ length: dice.pick([2, 2, OVER_10]) }, (_, i) =>
+    story.mayInject('restart') && i < 2
+      ? [i === 0 ? firstKey : dice.pick(AWKWARD_KEYS), drawText(dice)]
+      : [i === 0 ? 'oldest' : 'old', `b${i}`],
+  );
+}
+
+/** On some seeds, copies a sample of all messages, for the final check to deliver. */
+export function varyLateCopies(story: ProjectStory): void {
+  if (!story.hasFinalCheck || !story.mayInject('loss') || !isOneSeedIn(story, 'late copies', 7))
+    return;
+  const dice = createDice(story.seed, 'late copies');
+  // Holding a copy is a fault, which would cancel the deadlines of a fault-free period.
+  let isCalm = false;
+  story.world.observe((event) => {
+    isCalm = event.type === 'calm' || (isCalm && !isDisturbance(event, ['cut', 'recovery']));
+  });
+  story.deliverLateCopies = copyMessages(story, () => !isCalm && dice.chance(0.2));
+}
+
+/** Whether the final check starts with a bare majority. Only a claim of `death` promises that. */
+export const endsWithBareMajority = (story: ProjectStory): boolean =>
+  story.hasFinalCheck &&
+  story.isClaimed('death') &&
+  (story.mayInject('death') || story.mayInject('partition')) &&
+  isOneSeedIn(story, 'bare majority', 2);
+
+/** Whether a swarm stops at a random moment, which leaves unfinished calls to the bare majority. */
+export const endsAbruptly = (story: ProjectStory): boolean =>
+  endsWithBareMajority(story) && isOneSeedIn(story, 'abrupt end', 2);
+
+/**
+ * Whether the final check calls every server instead of at least three, and reads its write back.
+ * Most runs have only about ten calls, so doing this on every seed would slow grading noticeably.
+ */
+export const endsThoroughly = (story: ProjectStory): boolean =>
+  story.vary('thorough end', [true, false, false, false]);
+
+export const endsOnSlowNetwork = (story: ProjectStory): boolean =>
+  isOneSeedIn(story, 'slow network', 7);
+
+/** More calls than this may have triggered a snapshot, which only a restart loads. */
+const LONG_RUN = 50;
+
+/** Whether the final check restarts all servers, and reads every key a second time. */
+export const endsWithRestart = (story: ProjectStory): boolean =>
+  story.variesSetup &&
+  story.mayInject('restart') &&
+  (story.callCount > LONG_RUN || hasBacklog(story));
