@@ -5,7 +5,7 @@ import { startWithServer } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'A server starts no more elections after it has lost 1,000 in a row.',
   killers: ['3a-long-outage'],
-  rule: 'starts-election',
+  rule: 'timers-keep-running',
 });
 
 class Mutant extends RaftServer {

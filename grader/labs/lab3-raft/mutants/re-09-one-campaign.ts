@@ -5,7 +5,7 @@ import { startWithServer } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'A candidate that has not won never starts another election.',
   killers: ['3a-lost-votes'],
-  rule: 'elects-a-leader',
+  rule: 'timers-keep-running',
 });
 
 class Mutant extends RaftServer {

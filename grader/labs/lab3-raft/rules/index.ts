@@ -1,6 +1,7 @@
 /** The rule book of Lab 3. */
 import type { MonitorFactory, RuleBook } from '../../../kit/monitor.ts';
 import { budgetRules } from './wire/budgets.ts';
+import { clusterRecoversRule } from './progress/cluster-recovers.ts';
 import { commitRules } from './log/commit-rules.ts';
 import { RunFacts } from './facts/run-facts.ts';
 import { followsCommitRule } from './log/follows-commit.ts';
@@ -24,6 +25,7 @@ import { startsElectionRule } from './elections/starts-election.ts';
 import { leadsUntilRemovedMonitor } from './challenges/leads-until-removed.ts';
 import { takesSnapshotsMonitor } from './log/takes-snapshots.ts';
 import { termRules } from './elections/term-rules.ts';
+import { timersKeepRunningRule } from './elections/timers-keep-running.ts';
 import { transferMonitor } from './challenges/transfer-rules.ts';
 import { voteRules } from './elections/vote-rules.ts';
 import { wireRules } from './wire/wire-rules.ts';
@@ -42,6 +44,8 @@ const groups = [
   leaderAnswerRules,
   heartbeatRules,
   livenessRules,
+  timersKeepRunningRule,
+  clusterRecoversRule,
   messageBudgetRules,
   budgetRules,
   retryRule,

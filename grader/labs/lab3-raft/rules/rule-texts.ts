@@ -90,6 +90,8 @@ const RULE_ORDER = [
   'steady-leader',
   'election-timeout',
   'makes-progress',
+  'timers-keep-running',
+  'cluster-recovers',
   // Thrift.
   'snapshot-once',
   'snapshot-when-needed',

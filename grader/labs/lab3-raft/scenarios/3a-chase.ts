@@ -13,12 +13,10 @@ export default defineScenario({
   extraRules: ['reports-status'],
   witnesses: {
     leaders: 'leaders were elected in two different terms',
-    calm: 'a server was leader after the faults ended',
   },
   async run(story) {
     story.startServers(drawClusterSize(story.dice));
     startStatusRequests(story, { for: BUSY });
     story.witness('leaders', (await chaseCluster(story, { for: BUSY, commands: false })) >= 2);
-    story.witness('calm', await story.healCluster());
   },
 });

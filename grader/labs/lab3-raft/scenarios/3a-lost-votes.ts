@@ -13,7 +13,6 @@ export default defineScenario({
   extraRules: ['election-timeout'],
   witnesses: {
     candidates: 'every server requested votes in thirteen terms while all requests were lost',
-    led: 'a leader was elected once requests were delivered again',
   },
   async run(story) {
     const { nemesis } = story;
@@ -29,6 +28,5 @@ export default defineScenario({
     const all = await story.until(asked, 14_000);
     const fewest = Math.min(...[...terms.values()].map(({ size }) => size));
     story.witness('candidates', all, `a server asked in only ${fewest} terms in 14 seconds`);
-    story.witness('led', await story.healCluster());
   },
 });

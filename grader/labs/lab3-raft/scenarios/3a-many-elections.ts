@@ -11,7 +11,6 @@ export default defineScenario({
     elections:
       'a new leader was elected four times after the leader and two followers were ' +
       'partitioned away',
-    together: 'there was a leader after all seven servers were reconnected',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -30,6 +29,5 @@ export default defineScenario({
       for (const one of cuts) one.end();
     }
     story.witness('elections', elections === 4, `${elections} of 4 leaders had a successor`);
-    story.witness('together', await story.healCluster());
   },
 });

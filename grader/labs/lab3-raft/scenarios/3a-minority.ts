@@ -9,7 +9,6 @@ export default defineScenario({
   shape: 'story',
   witnesses: {
     granted: 'two servers were partitioned from the rest, and one voted for the other',
-    healed: 'the cluster had a leader after the partition healed',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -32,6 +31,5 @@ export default defineScenario({
       nemesis.drop({ from: groups[1], kind: 'rpc', method: 'PreVote' });
       await story.sleep(duration);
     }
-    story.witness('healed', await story.healCluster());
   },
 });

@@ -7,6 +7,7 @@ export default defineScenario({
   note: '11-raft-elections#terms',
   cites: 'Raft §5.1, §5.2',
   shape: 'story',
+  finalCheck: { skip: 'step A1 has no timers or elections' },
   witnesses: {
     voted: 'a server voted in six terms',
     old: 'a server that had voted replied to a candidate from an older term',

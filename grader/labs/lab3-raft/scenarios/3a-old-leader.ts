@@ -43,6 +43,5 @@ export default defineScenario({
       await story.sleep(200);
       story.witness(way === 'pause' ? 'wakes' : 'returns', stale);
     }
-    await story.healCluster();
   },
 });

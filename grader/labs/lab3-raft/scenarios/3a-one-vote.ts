@@ -8,6 +8,7 @@ export default defineScenario({
   cites: 'Raft §5.2',
   shape: 'story',
   explores: ['lost', 'again', 'late'],
+  finalCheck: { skip: 'step A1 has no timers or elections' },
   witnesses: {
     others: 'a server that had voted replied to three other candidates in that term',
     again: 'the server replied to a repeated request from the candidate that it had voted for',

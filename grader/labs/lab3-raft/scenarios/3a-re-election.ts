@@ -9,7 +9,6 @@ export default defineScenario({
   shape: 'story',
   witnesses: {
     again: 'four leaders in a row were partitioned away, and each was replaced',
-    back: 'the cluster had a leader after a partitioned leader was reconnected',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -29,6 +28,5 @@ export default defineScenario({
       await story.sleep(dice.between(0, 300));
     }
     story.witness('again', elected === 4, `${elected} of 4 leaders had a successor`);
-    story.witness('back', await story.healCluster());
   },
 });

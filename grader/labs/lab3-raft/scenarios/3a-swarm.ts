@@ -24,7 +24,6 @@ export default defineScenario({
   witnesses: {
     crashes: 'a server crashed and restarted',
     elections: 'leaders were elected in two different terms',
-    calm: 'a server was leader after the faults ended',
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -41,6 +40,5 @@ export default defineScenario({
     const terms = await countLedTerms(story, BUSY);
     const hasTwo = terms >= 2 || (waitsForWitnesses(story) && (await replaceLeader(story)));
     story.witness('elections', hasTwo, `there were leaders of ${terms} terms`);
-    story.witness('calm', await story.healCluster());
   },
 });

@@ -1,4 +1,4 @@
-import { proposeSequentially, defineScenario } from '#kit/lab3';
+import { proposeSequentially, defineScenario, varyClusterSize } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['B3'],
@@ -9,7 +9,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { agreed: 'three servers applied six commands in sequence' },
   async run(story) {
-    story.startServers(3);
+    story.startServers(varyClusterSize(story));
     await story.healCluster();
     story.witness('agreed', await proposeSequentially(story, 6));
     await story.sleep(100);

@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, defineScenario } from '#kit/lab3';
+import { reachAgreement, defineScenario, witnessApplied } from '#kit/lab3';
 import { OVER_128, OVER_1024, isNthSeed, waitWhileProgressing } from '#kit/wide';
 
 /** More than one AppendEntries may carry. */
@@ -38,7 +38,6 @@ export default defineScenario({
       const isDone = (): boolean => progress() >= missed + count;
       await waitWhileProgressing(story, { progress, isDone, lull: 3000 });
     }
-    await agreeAfterCalm(story);
-    story.witness('caught', story.lastApplied(away) >= missed + MANY);
+    witnessApplied(story, 'caught', missed + MANY);
   },
 });

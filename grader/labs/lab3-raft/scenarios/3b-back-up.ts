@@ -1,10 +1,4 @@
-import {
-  reachAgreement,
-  agreeAfterCalm,
-  lastIndexOnDisk,
-  defineScenario,
-  type RaftStory,
-} from '#kit/lab3';
+import { reachAgreement, lastIndexOnDisk, defineScenario, type RaftStory } from '#kit/lab3';
 import { seedNumber } from '#kit/wide';
 
 /** Entries that are on one side only. */
@@ -61,6 +55,5 @@ export default defineScenario({
     await story.until(() => story.isApplied(MANY, rest), 10_000);
     const last = Math.min(...rest.map((id) => story.lastApplied(id)));
     story.witness('joined', last >= MANY, `after 10 seconds a server had applied ${last} entries`);
-    await agreeAfterCalm(story);
   },
 });

@@ -1,9 +1,9 @@
 import {
-  agreeAfterCalm,
   chaseCluster,
   defineScenario,
   drawClusterSize,
   startWideTraffic,
+  witnessApplied,
 } from '#kit/lab3';
 
 const BUSY = 2200;
@@ -24,7 +24,6 @@ export default defineScenario({
     story.startServers(drawClusterSize(dice));
     startWideTraffic(story, { for: BUSY, gap: dice.between(80, 250) });
     story.witness('leaders', (await chaseCluster(story, { for: BUSY, crashes: false })) >= 2);
-    await agreeAfterCalm(story);
-    story.witness('applied', story.isApplied(10));
+    witnessApplied(story, 'applied', 10);
   },
 });

@@ -7,6 +7,7 @@ export default defineScenario({
   note: '12-raft-log#truncate-only-on-conflict',
   cites: 'Raft §5.3, Figure 2: AppendEntries 3',
   shape: 'story',
+  finalCheck: { skip: 'step B1 requires only a follower, and the other servers are puppets' },
   witnesses: {
     refused: 'n1 rejected a request because its entry at prevLogIndex had a different term',
     cut: 'n1 truncated more entries than it received',

@@ -1,11 +1,11 @@
 import {
   disruptLeadersUntil,
   planLateDatagrams,
-  agreeAfterCalm,
   defineScenario,
   messageTerm,
   replaceLeader,
   startTraffic,
+  witnessApplied,
 } from '#kit/lab3';
 
 const BUSY = 1300;
@@ -35,7 +35,6 @@ export default defineScenario({
     clients.stop();
     // A program with long election timeouts may have outlasted every fault.
     if (story.highestTerm() === 1) await replaceLeader(story);
-    await agreeAfterCalm(story);
-    story.witness('applied', story.isApplied(10));
+    witnessApplied(story, 'applied', 10);
   },
 });

@@ -7,6 +7,7 @@ export default defineScenario({
   note: '12-raft-log#consistency-check',
   cites: 'Raft §5.3, Figure 2: AppendEntries 2',
   shape: 'story',
+  finalCheck: { skip: 'step B1 requires only a follower, and the other servers are puppets' },
   witnesses: {
     shorter: 'n1 rejected a heartbeat because it had no entry at prevLogIndex',
     other: 'n1 rejected a heartbeat because its entry at prevLogIndex had a different term',

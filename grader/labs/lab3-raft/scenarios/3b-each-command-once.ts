@@ -12,6 +12,7 @@ export default defineScenario({
   extraRules: ['few-bytes'],
   // A command for each of two followers, as much again for whatever comes twice, and heartbeats.
   options: { bytes: 2 * 2 * COMMANDS * BYTES + 12_000 },
+  finalCheck: { skip: 'its messages would count toward the limit, and there are no faults' },
   witnesses: { agreed: 'all servers applied twelve commands of 900 bytes each' },
   async run(story) {
     story.startServers(3);

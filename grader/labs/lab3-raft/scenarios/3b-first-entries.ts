@@ -7,6 +7,7 @@ export default defineScenario({
   note: '12-raft-log#consistency-check',
   cites: 'Raft §5.3, Figure 2: AppendEntries 4',
   shape: 'story',
+  finalCheck: { skip: 'step B1 requires only a follower, and the other servers are puppets' },
   witnesses: {
     many: 'n1 accepted AppendEntries requests with zero, one, several and a hundred entries',
     again: 'n1 accepted entries that it already had',

@@ -8,6 +8,7 @@ export default defineScenario({
   cites: 'Raft §5.3, Figure 2: AppendEntries 2',
   shape: 'story',
   explores: ['lost', 'again', 'late'],
+  finalCheck: { skip: 'step B1 requires only a follower, and the other servers are puppets' },
   witnesses: {
     gap: 'n1 rejected entries that started beyond the end of its log',
     filled: 'n1 accepted the entries once the gap was filled',

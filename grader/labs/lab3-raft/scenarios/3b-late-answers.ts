@@ -1,4 +1,4 @@
-import { agreeAfterCalm, matchReplies, defineScenario } from '#kit/lab3';
+import { matchReplies, defineScenario, witnessApplied } from '#kit/lab3';
 
 const ANSWERS = 8;
 const COMMANDS = 25;
@@ -47,7 +47,6 @@ export default defineScenario({
       await story.sleep(dice.between(20, 40));
     }
     story.witness('late', all && story.isLeader(leader));
-    await agreeAfterCalm(story);
-    story.witness('agreed', story.isApplied(COMMANDS + 2));
+    witnessApplied(story, 'agreed', COMMANDS + 2);
   },
 });

@@ -1,10 +1,10 @@
 import {
-  agreeAfterCalm,
   delayReplies,
   parseReply,
   defineScenario,
   startTraffic,
   waitsForWitnesses,
+  witnessApplied,
 } from '#kit/lab3';
 
 const BUSY = 1300;
@@ -39,7 +39,6 @@ export default defineScenario({
     await story.sleep(BUSY);
     if (waitsForWitnesses(story)) await story.until(() => story.isApplied(10), 4 * BUSY);
     clients.stop();
-    await agreeAfterCalm(story);
-    story.witness('applied', story.isApplied(10));
+    witnessApplied(story, 'applied', 10);
   },
 });

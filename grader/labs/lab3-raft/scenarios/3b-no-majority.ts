@@ -1,4 +1,4 @@
-import { agreeAfterCalm, hasCommandOnDisk, defineScenario } from '#kit/lab3';
+import { hasCommandOnDisk, defineScenario, witnessApplied } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['B3'],
@@ -30,7 +30,6 @@ export default defineScenario({
         story.serverIds.filter((id) => hasCommandOnDisk(story, id, one.command)).length === 2,
     );
     story.witness('two', held);
-    await agreeAfterCalm(story);
-    story.witness('healed', story.isAppliedBy(1, count));
+    witnessApplied(story, 'healed', 1);
   },
 });

@@ -1,4 +1,4 @@
-import { agreeAfterCalm, proposeSequentially, defineScenario } from '#kit/lab3';
+import { proposeSequentially, defineScenario } from '#kit/lab3';
 
 const COMMANDS = 40;
 
@@ -34,6 +34,5 @@ export default defineScenario({
     for (const end = story.now() + 800; story.now() < end; await story.sleep(dice.between(10, 30)))
       await story.propose(leader);
     story.witness('away', story.isLeader(leader) && story.lastApplied(leader) >= missed + COMMANDS);
-    await agreeAfterCalm(story);
   },
 });

@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, defineScenario } from '#kit/lab3';
+import { reachAgreement, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['B3'],
@@ -36,6 +36,5 @@ export default defineScenario({
     await story.waitForLeader({ above: story.leaderTerm(), among: others });
     const accepted = await reachAgreement(story, 2);
     story.witness('leader', accepted !== undefined && story.isApplied(accepted.command, others));
-    await agreeAfterCalm(story);
   },
 });

@@ -7,6 +7,7 @@ export default defineScenario({
   note: '12-raft-log#truncate-only-on-conflict',
   cites: 'Raft, Figure 2: AppendEntries 3 and 4',
   shape: 'story',
+  finalCheck: { skip: 'step B1 requires only a follower, and the other servers are puppets' },
   witnesses: {
     short: 'n1 received a delayed request after acknowledging later entries',
     heartbeat: 'n1 received a delayed heartbeat after acknowledging entries that were sent later',

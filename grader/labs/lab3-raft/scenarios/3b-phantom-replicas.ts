@@ -1,7 +1,6 @@
 import type { NodeId } from '#harness';
 import {
   reachAgreement,
-  agreeAfterCalm,
   hasCommandOnDisk,
   matchReplies,
   matchEntries,
@@ -92,6 +91,5 @@ export default defineScenario({
     const where = story.serverIds.filter((id) => hasCommandOnDisk(story, id, command));
     story.witness('two', where.length === 2 && story.isLeader(s1));
     lost.lift();
-    await agreeAfterCalm(story);
   },
 });

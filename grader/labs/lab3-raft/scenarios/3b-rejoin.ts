@@ -1,6 +1,5 @@
 import {
   reachAgreement,
-  agreeAfterCalm,
   defineScenario,
   matchRequests,
   type AcceptedCommand,
@@ -65,6 +64,5 @@ export default defineScenario({
         lost.some(({ index }) => story.isApplied(index)),
       );
     }
-    await agreeAfterCalm(story);
   },
 });

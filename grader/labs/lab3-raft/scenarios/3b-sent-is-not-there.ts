@@ -1,6 +1,5 @@
 import {
   reachAgreement,
-  agreeAfterCalm,
   hasCommandOnDisk,
   matchReplies,
   matchRequests,
@@ -47,6 +46,5 @@ export default defineScenario({
     const alone = (id: string): boolean =>
       made.some((one) => !hasCommandOnDisk(story, id, one?.command ?? ''));
     story.witness('alone', made.every((one) => one !== undefined) && followers.every(alone));
-    await agreeAfterCalm(story);
   },
 });

@@ -1,5 +1,22 @@
-import { proposeSequentially, defineScenario, SLOW_NETWORK, catchUpSlowly } from '#kit/lab3';
+import {
+  proposeSequentially,
+  defineScenario,
+  SLOW_NETWORK,
+  catchUpSlowly,
+  type RaftStory,
+} from '#kit/lab3';
 import { seedNumber } from '#kit/wide';
+
+/** A command must commit even if more keep arriving, less than a round trip apart. */
+async function proposeSteadily(story: RaftStory): Promise<void> {
+  const first = await story.proposeToLeader();
+  if (!first) return;
+  const end = story.now() + 2000;
+  while (story.now() < end && !story.isApplied(first.index)) {
+    await story.propose(first.leader);
+    await story.sleep(70);
+  }
+}
 
 export default defineScenario({
   steps: ['B3'],
@@ -16,5 +33,6 @@ export default defineScenario({
     await story.waitForLeader();
     story.witness('agreed', await proposeSequentially(story, 3));
     if (seedNumber(story) % 2 === 0) await catchUpSlowly(story, 2);
+    else await proposeSteadily(story);
   },
 });

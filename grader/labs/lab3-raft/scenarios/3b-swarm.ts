@@ -3,12 +3,13 @@ import {
   disruptLeadersUntil,
   allKindsExcept,
   drawBadNetwork,
-  agreeAfterCalm,
   defineScenario,
   messageTerm,
   drawClusterSize,
   startWideTraffic,
+  witnessApplied,
 } from '#kit/lab3';
+import { sleepThroughFaults } from '#kit/wide';
 
 const BUSY = 1400;
 const KINDS = allKindsExcept('crash');
@@ -36,8 +37,7 @@ export default defineScenario({
     nemesis.schedulePlan(generateSwarm(story.seed, { nodes, until: BUSY, kinds: KINDS }));
     startWideTraffic(story, { for: BUSY, gap: dice.between(50, 150) });
     if (dice.chance(0.5)) await disruptLeadersUntil(story, BUSY);
-    else await story.sleep(BUSY);
-    await agreeAfterCalm(story);
-    story.witness('applied', story.isApplied(10));
+    else await sleepThroughFaults(story, BUSY);
+    witnessApplied(story, 'applied', 10);
   },
 });

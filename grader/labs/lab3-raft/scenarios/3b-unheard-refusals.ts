@@ -13,6 +13,7 @@ export default defineScenario({
   shape: 'story',
   seeds: 4,
   extraRules: ['election-timeout'],
+  finalCheck: { skip: 'step B1 requires only a follower, and the other servers are puppets' },
   witnesses: { refused: "n1 rejected its leader's AppendEntries requests for more than a second" },
   async run(story) {
     startWithPuppets(story);

@@ -1,4 +1,4 @@
-import { reachAgreement, defineScenario } from '#kit/lab3';
+import { reachAgreement, defineScenario, varyClusterSize } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['C1'],
@@ -13,7 +13,7 @@ export default defineScenario({
       'each server applied the first command, and applied it again after each of three restarts',
   },
   async run(story) {
-    const { dice, nemesis, world } = story;
+    const { dice, world } = story;
     const lives = new Map<string, number>();
     story.on('probe', ({ node, name, data }) => {
       if (name !== 'apply' || (data as { index: number }).index !== 1) return;
@@ -23,7 +23,7 @@ export default defineScenario({
         story.serverIds.every((id) => lives.get(id) === 4),
       );
     });
-    const ids = story.startServers(3);
+    const ids = story.startServers(varyClusterSize(story));
     let agreed = 0;
     for (let round = 1; round <= 3; round++) {
       for (let n = dice.integer(1, 3); n > 0; n--) await reachAgreement(story);
@@ -40,8 +40,6 @@ export default defineScenario({
       }
       world.declareCalm();
     }
-    await reachAgreement(story);
-    nemesis.endAllFaults();
     await reachAgreement(story);
   },
 });

@@ -1,5 +1,4 @@
 import {
-  agreeAfterCalm,
   chaseCluster,
   defineScenario,
   drawClusterSize,
@@ -28,6 +27,5 @@ export default defineScenario({
     startWideTraffic(story, { for: BUSY, gap: dice.between(80, 250) });
     startStatusRequests(story, { for: BUSY });
     story.witness('leaders', (await chaseCluster(story, { for: BUSY })) >= 2);
-    await agreeAfterCalm(story);
   },
 });

@@ -1,5 +1,5 @@
 import type { NodeId } from '#harness';
-import { agreeAfterCalm, defineScenario, startTraffic, type OngoingFault } from '#kit/lab3';
+import { defineScenario, startTraffic, type OngoingFault } from '#kit/lab3';
 
 const BUSY = 1500;
 
@@ -40,6 +40,5 @@ export default defineScenario({
       }
     }
     clients.stop();
-    await agreeAfterCalm(story);
   },
 });

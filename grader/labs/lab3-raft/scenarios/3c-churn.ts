@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, defineScenario, startTraffic } from '#kit/lab3';
+import { reachAgreement, defineScenario, startTraffic } from '#kit/lab3';
 
 const ROUNDS = 8;
 
@@ -34,6 +34,5 @@ export default defineScenario({
         story.witness('agreed', (await reachAgreement(story, 3, 1000)) !== undefined);
     }
     clients.stop();
-    await agreeAfterCalm(story);
   },
 });

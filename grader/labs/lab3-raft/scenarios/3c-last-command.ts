@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, defineScenario } from '#kit/lab3';
+import { reachAgreement, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['C1'],
@@ -36,6 +36,5 @@ export default defineScenario({
       story.witness('taught', last !== undefined && story.isApplied(last.command, [a, b]));
       story.restart(leader, c, d);
     }
-    await agreeAfterCalm(story);
   },
 });

@@ -1,10 +1,4 @@
-import {
-  reachAgreement,
-  agreeAfterCalm,
-  lastIndexOnDisk,
-  matchRequests,
-  defineScenario,
-} from '#kit/lab3';
+import { reachAgreement, lastIndexOnDisk, matchRequests, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['C1'],
@@ -51,6 +45,5 @@ export default defineScenario({
 
     story.note('All servers crash and restart.');
     story.crash(...story.serversUp());
-    await agreeAfterCalm(story);
   },
 });

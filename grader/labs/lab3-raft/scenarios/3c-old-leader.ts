@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, defineScenario } from '#kit/lab3';
+import { reachAgreement, defineScenario } from '#kit/lab3';
 
 /** The clocks of these servers: how many seconds each counts a second. */
 const RATES = [0.8, 1, 1.25];
@@ -48,6 +48,5 @@ export default defineScenario({
       const follows = last !== undefined && story.isApplied(last.command, [old]);
       story.witness('woke', follows && taken.some((one) => one !== undefined));
     }
-    await agreeAfterCalm(story);
   },
 });

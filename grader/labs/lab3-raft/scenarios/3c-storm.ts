@@ -1,5 +1,6 @@
 import { generateStorm } from '#harness';
-import { agreeAfterCalm, defineScenario, startTraffic } from '#kit/lab3';
+import { defineScenario, startTraffic } from '#kit/lab3';
+import { sleepThroughFaults } from '#kit/wide';
 
 const BUSY = 1500;
 
@@ -38,8 +39,7 @@ export default defineScenario({
     const [nth, after] = [dice.integer(3, 9), dice.between(0.1, 0.9)];
     nemesis.beginFaultWhen({ event: 'save', node, nth, after }, { kind: 'crash', node }, 100);
     const clients = startTraffic(story, { gap: 60 });
-    await story.sleep(BUSY);
+    await sleepThroughFaults(story, BUSY);
     clients.stop();
-    await agreeAfterCalm(story);
   },
 });

@@ -1,13 +1,13 @@
 import { generateSwarm } from '#harness';
 import {
   drawBadNetwork,
-  agreeAfterCalm,
   defineScenario,
   drawClusterSize,
   reachAgreement,
   startWideTraffic,
   waitsForWitnesses,
 } from '#kit/lab3';
+import { sleepThroughFaults } from '#kit/wide';
 
 const BUSY = 1500;
 
@@ -41,11 +41,10 @@ export default defineScenario({
     const crash = { kind: 'crash', node: dice.pick(nodes), for: dice.between(30, 400) } as const;
     nemesis.schedulePlan([{ ...crash, id: 'another life', at }]);
     startWideTraffic(story, { for: BUSY, gap: dice.between(40, 140) });
-    await story.sleep(BUSY);
+    await sleepThroughFaults(story, BUSY);
     while (applied < 30 && waitsForWitnesses(story) && story.now() < 4 * BUSY)
       await reachAgreement(story, 1, BUSY);
     // A program with long election timeouts applies its first entry after that crash.
     if (!hasCrashed) story.crash(...[...used].slice(0, 1));
-    await agreeAfterCalm(story);
   },
 });

@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, defineScenario } from '#kit/lab3';
+import { reachAgreement, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['C2'],
@@ -32,6 +32,5 @@ export default defineScenario({
       for (let n = dice.integer(2, 4); n > 0; n--) void story.propose(leader);
       await story.sleep(dice.between(20, 200));
     }
-    await agreeAfterCalm(story);
   },
 });

@@ -1,5 +1,4 @@
 import {
-  agreeAfterCalm,
   parseReply,
   defineScenario,
   startTraffic,
@@ -57,6 +56,5 @@ export default defineScenario({
     }
     clients.stop();
     if (waitsForWitnesses(story) && !story.witnessed.has('voter')) await crashVoter(story);
-    await agreeAfterCalm(story);
   },
 });

@@ -1,4 +1,4 @@
-import { agreeAfterCalm, defineScenario, walkCluster } from '#kit/lab3';
+import { defineScenario, walkCluster } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['C2'],
@@ -14,6 +14,5 @@ export default defineScenario({
   async run(story) {
     story.on('probe', ({ name, life }) => story.witness('relived', name === 'apply' && life > 1));
     story.witness('leaders', (await walkCluster(story, { snapshots: false })) >= 3);
-    await agreeAfterCalm(story);
   },
 });

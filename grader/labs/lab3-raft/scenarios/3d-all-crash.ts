@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
+import { reachAgreement, defineScenario, snapshotIndexOnDisk, varyClusterSize } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['D3'],
@@ -24,7 +24,7 @@ export default defineScenario({
         story.serverIds.every((id) => (restored.get(id)?.size ?? 0) >= 2),
       );
     });
-    const ids = story.startServers(3, { snapshotEvery: dice.integer(3, 8) });
+    const ids = story.startServers(varyClusterSize(story), { snapshotEvery: dice.integer(3, 8) });
     for (let round = 1; round <= 3; round++) {
       for (let n = dice.integer(8, 12); n > 0; n--) await reachAgreement(story);
       story.note('All servers crash, and then restart one at a time.');
@@ -40,6 +40,5 @@ export default defineScenario({
       }
       world.declareCalm();
     }
-    await agreeAfterCalm(story);
   },
 });

@@ -1,7 +1,6 @@
 import type { NodeId } from '#harness';
 import {
   reachAgreement,
-  agreeAfterCalm,
   parseReply,
   parseRequest,
   defineScenario,
@@ -89,6 +88,5 @@ export default defineScenario({
       world.declareCalm();
       await reachAgreement(story);
     }
-    await agreeAfterCalm(story);
   },
 });

@@ -1,7 +1,6 @@
 import type { NodeId } from '#harness';
 import {
   reachAgreement,
-  agreeAfterCalm,
   matchEntries,
   matchRequests,
   defineScenario,
@@ -70,6 +69,5 @@ export default defineScenario({
       await trim([leader]);
       await reachAgreement(story);
     }
-    await agreeAfterCalm(story);
   },
 });

@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, parseReply, defineScenario } from '#kit/lab3';
+import { reachAgreement, parseReply, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['D3'],
@@ -47,6 +47,5 @@ export default defineScenario({
       );
       story.restart(gone);
     }
-    await agreeAfterCalm(story);
   },
 });

@@ -1,11 +1,4 @@
-import {
-  drawBadNetwork,
-  agreeAfterCalm,
-  parseReply,
-  parseRequest,
-  defineScenario,
-  startTraffic,
-} from '#kit/lab3';
+import { drawBadNetwork, parseReply, parseRequest, defineScenario, startTraffic } from '#kit/lab3';
 
 const BUSY = 1400;
 
@@ -43,6 +36,5 @@ export default defineScenario({
       await story.sleep(dice.between(0, 300));
     }
     clients.stop();
-    await agreeAfterCalm(story);
   },
 });

@@ -1,6 +1,5 @@
 import {
   reachAgreement,
-  agreeAfterCalm,
   matchReplies,
   matchRequests,
   defineScenario,
@@ -50,6 +49,5 @@ export default defineScenario({
     nemesis.endAllFaults();
     const last = await reachAgreement(story);
     story.witness('caughtUp', last !== undefined && story.isApplied(last.command, [away]));
-    await agreeAfterCalm(story);
   },
 });

@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
+import { reachAgreement, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['D1'],
@@ -36,6 +36,5 @@ export default defineScenario({
       ids.every((id) => snapshotIndexOnDisk(story, id) === story.lastApplied(id));
     if (!isTaken()) await story.until(isTaken, 1000);
     story.witness('twice', isTaken() && story.lastApplied('n1') > 0);
-    await agreeAfterCalm(story);
   },
 });

@@ -1,4 +1,4 @@
-import { agreeAfterCalm, defineScenario, keepAway, proposeMany, reachAgreement } from '#kit/lab3';
+import { defineScenario, keepAway, proposeMany, reachAgreement, witnessApplied } from '#kit/lab3';
 import { OVER_1024, isNthSeed } from '#kit/wide';
 
 /** ms, as in types.ts. */
@@ -30,7 +30,6 @@ export default defineScenario({
       // With one call in each heartbeat interval, more than a thousand fail.
       if (isNthSeed(story, 2)) await story.sleep(OVER_1024 * HEARTBEAT_INTERVAL);
     });
-    await agreeAfterCalm(story);
-    story.witness('caught', story.isApplied(15));
+    witnessApplied(story, 'caught', 15);
   },
 });

@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, matchRequests, defineScenario } from '#kit/lab3';
+import { reachAgreement, matchRequests, defineScenario } from '#kit/lab3';
 import { isNthSeed } from '#kit/wide';
 
 export default defineScenario({
@@ -45,6 +45,5 @@ export default defineScenario({
       story.witness(name, copy.count > 0 && (before === after) === (name === 'running'));
       await reachAgreement(story);
     }
-    await agreeAfterCalm(story);
   },
 });

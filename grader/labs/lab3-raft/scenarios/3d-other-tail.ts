@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, lastIndexOnDisk, defineScenario } from '#kit/lab3';
+import { reachAgreement, lastIndexOnDisk, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['D1', 'D2'],
@@ -45,6 +45,5 @@ export default defineScenario({
     story.witness('replaced', last?.leader === next && story.isApplied(last.command, [old]));
     gone.end();
     world.declareCalm();
-    await agreeAfterCalm(story);
   },
 });

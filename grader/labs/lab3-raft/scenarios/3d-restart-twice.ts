@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
+import { reachAgreement, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
 import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
@@ -43,6 +43,5 @@ export default defineScenario({
       world.declareCalm();
       await reachAgreement(story);
     }
-    await agreeAfterCalm(story);
   },
 });

@@ -1,4 +1,4 @@
-import { reachAgreement, agreeAfterCalm, parseRequest, defineScenario } from '#kit/lab3';
+import { reachAgreement, parseRequest, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['D2'],
@@ -32,6 +32,5 @@ export default defineScenario({
       story.witness('went', n === 9 && last !== undefined);
       await story.sleep(dice.between(20, 100));
     }
-    await agreeAfterCalm(story);
   },
 });

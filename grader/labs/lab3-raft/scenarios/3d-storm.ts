@@ -1,5 +1,6 @@
 import { generateStorm } from '#harness';
-import { agreeAfterCalm, defineScenario, startTraffic } from '#kit/lab3';
+import { defineScenario, startTraffic } from '#kit/lab3';
+import { sleepThroughFaults } from '#kit/wide';
 
 const BUSY = 1500;
 
@@ -38,8 +39,7 @@ export default defineScenario({
         void story.sleep(after).then(() => nemesis.crash(node, { for: 100 }));
     });
     const clients = startTraffic(story, { gap: 45 });
-    await story.sleep(BUSY);
+    await sleepThroughFaults(story, BUSY);
     clients.stop();
-    await agreeAfterCalm(story);
   },
 });

@@ -1,7 +1,6 @@
 import { generateSwarm } from '#harness';
 import {
   drawBadNetwork,
-  agreeAfterCalm,
   defineScenario,
   drawClusterSize,
   startWideTraffic,
@@ -51,6 +50,5 @@ export default defineScenario({
     // Nine runs of ten are walks.
     if (isNthSeed(story, 1)) await injectRandomFaults(story);
     else story.witness('leaders', (await walkCluster(story, { snapshots: true })) >= 3);
-    await agreeAfterCalm(story);
   },
 });

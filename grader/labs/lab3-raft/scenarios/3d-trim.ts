@@ -1,5 +1,5 @@
 import { reliableLink } from '#harness';
-import { reachAgreement, agreeAfterCalm, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
+import { reachAgreement, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['D1'],
@@ -34,6 +34,5 @@ export default defineScenario({
     await story.sleep(100);
     const isTrimmed = (): boolean => ids.every((id) => snapshotIndexOnDisk(story, id) >= 30);
     story.witness('trimmed', isTrimmed() || (await story.until(isTrimmed, 1000)));
-    await agreeAfterCalm(story);
   },
 });

@@ -48,8 +48,5 @@ export default defineScenario({
     skew.end();
     await story.waitForLeader({ among: [other] });
     story.witness('next', story.isLeader(other));
-    await story.healCluster();
-    await story.proposeToLeader();
-    await story.sleep(500);
   },
 });

@@ -24,8 +24,5 @@ export default defineScenario({
     story.witness('deaf', story.isLeader(leader));
     await story.proposeToLeader();
     for (const cut of cuts) cut.end();
-    await story.healCluster();
-    await story.proposeToLeader();
-    await story.sleep(1500);
   },
 });

@@ -55,8 +55,5 @@ export default defineScenario({
     story.witness('changed', await changeServersTo(story, servers, 5000));
     // A leader that has left needs a successor, so the calm begins again when it has gone.
     await story.sleep(300);
-    await story.healCluster();
-    const last = await story.proposeToLeader();
-    if (last) await story.until(() => story.isApplied(last.index, story.members()), 2000);
   },
 });

@@ -33,7 +33,5 @@ export default defineScenario({
     await story.until(() => newer !== undefined && story.isAppliedBy(newer.index, 3), 1000);
     story.witness('moved', newer !== undefined && story.isAppliedBy(newer.index, 3));
     await readFrom(story, leader);
-    await story.healCluster();
-    await story.sleep(300);
   },
 });

@@ -1,5 +1,4 @@
 import {
-  agreeAfterCalm,
   chaseCluster,
   defineScenario,
   drawClusterSize,
@@ -26,6 +25,5 @@ export default defineScenario({
     story.startServers(drawClusterSize(dice), { ...drawSnapshotOptions(dice), preVote: true });
     startWideTraffic(story, { for: BUSY, gap: dice.between(80, 250) });
     story.witness('leaders', (await chaseCluster(story, { for: BUSY })) >= 2);
-    await agreeAfterCalm(story);
   },
 });

@@ -53,10 +53,5 @@ export default defineScenario({
       await story.sleep(dice.between(20, 140));
     }
     if (dice.chance(0.5)) await outlastTimeouts(story);
-    await story.healCluster();
-    const last = await story.proposeToLeader();
-    await story.until(() => last !== undefined && story.isApplied(last.index), 1000);
-    if (last) await readFrom(story, last.leader);
-    await story.sleep(800);
   },
 });

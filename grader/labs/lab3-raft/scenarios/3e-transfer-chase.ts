@@ -1,5 +1,4 @@
 import {
-  agreeAfterCalm,
   chaseCluster,
   defineScenario,
   drawClusterSize,
@@ -32,6 +31,5 @@ export default defineScenario({
     startWideTraffic(story, { for: BUSY, gap: dice.between(80, 250) });
     startTransfers(story, { for: BUSY, gap: dice.between(100, 500) });
     story.witness('leaders', (await chaseCluster(story, { for: BUSY, reign: 1500 })) >= 2);
-    await agreeAfterCalm(story);
   },
 });

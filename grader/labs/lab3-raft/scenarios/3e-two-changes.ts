@@ -50,8 +50,5 @@ export default defineScenario({
     await story.proposeToLeader();
     await story.sleep(100);
     apart.end();
-    await story.healCluster();
-    await story.proposeToLeader();
-    await story.sleep(300);
   },
 });

@@ -35,6 +35,13 @@ export async function agreeAfterCalm(story: RaftStory): Promise<void> {
   if (accepted) await story.until(() => story.isApplied(accepted.command), 2000);
 }
 
+/** Records a witness once all servers have applied `index`, which may be in the final check. */
+export function witnessApplied(story: RaftStory, name: string, index: number): void {
+  const check = (): void => story.witness(name, story.isApplied(index, story.serverIds));
+  check();
+  story.on('probe', check);
+}
+
 export type RunningTraffic = { stop(): void };
 
 /**

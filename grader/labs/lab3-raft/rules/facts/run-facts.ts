@@ -4,6 +4,7 @@
 import type { Millis, NodeId } from '#harness';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import { WorldFacts } from '../../../../kit/facts.ts';
+import { Minority } from '../../../../kit/minority.ts';
 import { isChecked, type MonitorContext, type RuleGroup } from '../../../../kit/monitor.ts';
 import { cite } from '../../../../kit/values.ts';
 import { Watchers } from '../../../../kit/watchers.ts';
@@ -15,6 +16,7 @@ import type { RunWatcher } from './run-watcher.ts';
 
 export class RunFacts {
   readonly world = new WorldFacts((id) => new ServerState(id));
+  readonly minority = new Minority();
   readonly watchers: Watchers<RunWatcher>;
   /** All servers of the cluster, by name: puppets too. */
   serverNames: readonly NodeId[] = [];

@@ -44,6 +44,8 @@ export class TraceReader {
         return this.#invoke(event);
       case 'return':
         return this.#return(event);
+      case 'fault':
+        return this.#facts.minority.observe(event);
       case 'calm':
         return this.#facts.watchers.notify('onCalm');
     }

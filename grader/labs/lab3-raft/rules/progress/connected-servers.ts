@@ -1,0 +1,44 @@
+/** Finds the servers that owe progress. Partitions are inferred from dropped messages. */
+import type { Term } from '../../../../../labs/lab3-raft/types.ts';
+import { findNewestServers } from '../facts/configurations.ts';
+import type { RunFacts } from '../facts/run-facts.ts';
+import { isUpToDate } from '../facts/server-disk.ts';
+import type { ServerState } from '../facts/server-state.ts';
+
+export const awakeServers = ({ world, minority }: RunFacts): ServerState[] =>
+  [...world.nodes.values()].filter((one) => one.isAwake && !minority.has(one.id));
+
+export const isCut = ({ world }: RunFacts, a: ServerState, b: ServerState): boolean =>
+  world.lastCutBetween(a.id, b.id) !== undefined;
+
+/** Servers that are up and hear each other; nobody is told that two are cut off, but by a loss. */
+export function connectedServers(facts: RunFacts): ServerState[] {
+  const up = awakeServers(facts);
+  if (!facts.world.hasCutLinks) return up;
+  const cut = (a: ServerState, b: ServerState) => isCut(facts, a, b);
+  const company = (one: ServerState) => up.filter((other) => !cut(one, other));
+  // The server that is cut off from most goes first; those that remain all reach each other.
+  const rest = up.toSorted((a, b) => company(b).length - company(a).length);
+  return rest.reduce<ServerState[]>(
+    (all, one) => (all.some((other) => cut(one, other)) ? all : [...all, one]),
+    [],
+  );
+}
+
+/** Where servers come and go, those that are connected may be no majority of the members. */
+export function hasElectableMember(
+  { members, serverNames }: RunFacts,
+  group: ServerState[],
+): boolean {
+  if (!members || group.length === serverNames.length) return true;
+  return group.some(({ id, disk, view }) => {
+    const servers = findNewestServers(disk, members);
+    const voters = group.filter(
+      (one) => servers.includes(one.id) && isUpToDate(view.lastPosition, one.view.lastPosition),
+    );
+    return servers.includes(id) && voters.length > servers.length / 2;
+  });
+}
+
+export const newestTerm = (servers: readonly ServerState[]): Term =>
+  Math.max(0, ...servers.map(({ knownTerm }) => knownTerm));

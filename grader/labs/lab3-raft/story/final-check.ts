@@ -1,0 +1,148 @@
+/**
+ * Ends every scenario: the servers must elect a leader, catch up with it, and agree on a new
+ * command. The waits here outlast the limits of the rules, which report any failure.
+ */
+import type { Millis, NodeId } from '#harness';
+import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
+import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
+import { isFields } from '../../../kit/values.ts';
+import { seedNumber } from '../../../kit/wide/index.ts';
+import { MAX_STALL } from '../rules/progress/cluster-recovers.ts';
+import { readFrom } from './challenges.ts';
+import { hasCommandOnDisk, snapshotIndexOnDisk } from './disks.ts';
+import type { RaftStory } from './raft-story.ts';
+import { repeatRequests, survivesRestart, varyLastDisturbance } from './setup.ts';
+
+const MAX_WAIT: Millis = 40_000;
+/** Time for delayed messages to arrive, and for a leader that was cut off to find out. */
+const SETTLING_TIME: Millis = 300;
+const CATCH_UP_TIME: Millis = 2000;
+/** Longer than `read-ends` allows. */
+const READ_TIME: Millis = 750;
+
+export async function runFinalCheck(story: RaftStory, scenario: Scenario): Promise<void> {
+  const step = lastStepOf(scenario);
+  if (step < 'A2' || story.serverIds.length === 0) return;
+  const readsEndAt = scenario.extraRules?.includes('read-ends') ? story.now() + READ_TIME : 0;
+  stopFaults(story, step);
+  if (findAvailable(story).length <= story.members().length / 2) return checkTimers(story);
+  const isTimerSeed = scenario.shape === 'swarm' && seedNumber(story) % 5 === 4;
+  const hasPuppets = story.members().length > story.serverIds.length; // They now fall silent.
+  if ((isTimerSeed || hasPuppets) && step >= 'A3') await checkTimers(story);
+  // Rejoining takes step A3, and step D2 if the leader compacts its log.
+  if (endsWithBareMajority(story, scenario) && step !== 'A2' && step !== 'D1')
+    await checkBareMajority(story, scenario);
+  else await checkAgreement(story, scenario, SETTLING_TIME);
+  if (await disturbOnceMore(story, scenario)) await checkAgreement(story, scenario);
+  if (story.now() < readsEndAt) await story.sleep(readsEndAt - story.now());
+}
+
+/** A server stays away if its return would require a later step. */
+function stopFaults({ world, nemesis }: RaftStory, step: string): void {
+  for (const fault of world.faultsInForce)
+    if (fault.kind === 'crash' ? !survivesRestart(step) : fault.kind === 'isolate' && step < 'A3')
+      world.beginFault(fault);
+  nemesis.stop();
+}
+
+const findIsolated = ({ world }: RaftStory): NodeId[] =>
+  world.faultsInForce.flatMap((one) => (one.kind === 'isolate' ? one.node : []));
+
+/** The members that are running and not isolated. */
+function findAvailable(story: RaftStory): NodeId[] {
+  const isolated = findIsolated(story);
+  return story.members().filter((id) => story.isUp(id) && !isolated.includes(id));
+}
+
+/** Isolates every server until it sends a request, so that no message can restart a dead timer. */
+async function checkTimers(story: RaftStory): Promise<void> {
+  const { world } = story;
+  if (story.hasMembership) return; // A server may not know yet that it is a member.
+  story.note('Final check: each server is isolated until one of its timers fires.');
+  const silent = new Set(findAvailable(story));
+  const reconnects = [...silent].map((node) => world.beginFault({ kind: 'isolate', node }));
+  story.on('send', ({ node, message }) => {
+    if (isFields(message) && message['kind'] === 'rpc') silent.delete(node);
+  });
+  await story.until(() => silent.size === 0, MAX_WAIT);
+  for (const reconnect of reconnects) reconnect();
+  world.declareCalm();
+}
+
+async function checkBareMajority(story: RaftStory, scenario: Scenario): Promise<void> {
+  // An unfinished membership change would leave it unclear which servers are a majority.
+  if (story.hasMembership) await checkAgreement(story, scenario, SETTLING_TIME);
+  const majority = keepBareMajority(story, [story.members()]);
+  story.note(`Final check: ${majority.core.toSorted().join(', ')} must make progress alone.`);
+  await checkAgreement(story, scenario, SETTLING_TIME);
+  majority.end();
+  await checkAgreement(story, scenario);
+}
+
+/** Retries with each new leader until the available servers have done what the step requires. */
+async function checkAgreement(story: RaftStory, scenario: Scenario, settle = 0): Promise<void> {
+  const step = lastStepOf(scenario);
+  const deadline = story.now() + MAX_WAIT;
+  const isolated = findIsolated(story);
+  for (let pause = settle; story.now() < deadline; pause = 0) {
+    const leader = await story.waitForHeartbeat(isolated, deadline - story.now());
+    if (leader === undefined) return;
+    await story.sleep(pause);
+    if (step === 'A2') return; // Replacing an outdated leader is step A3.
+    if (!story.isLeader(leader)) continue;
+    if (step < 'B2') return;
+    if (step > 'B2') await waitForCatchUp(story, leader);
+    if (!(await replicateCommand(story, leader, step))) continue;
+    if (scenario.extraRules?.includes('read-is-answered')) await read(story, leader);
+    return;
+  }
+}
+
+/** A new command would hide a leader that never repairs an idle follower. */
+async function waitForCatchUp(story: RaftStory, leader: NodeId): Promise<void> {
+  const [servers, index] = [findAvailable(story), story.lastApplied(leader)];
+  const isOver = (): boolean => story.isApplied(index, servers) || !story.isLeader(leader);
+  if (isOver() || (await story.until(isOver, CATCH_UP_TIME))) return;
+  const behind = servers.filter((id) => story.lastApplied(id) < index);
+  const applied = behind.map((id) => story.lastApplied(id));
+  const isMoving = (): boolean => behind.every((id, i) => story.lastApplied(id) !== applied[i]);
+  await story.until(() => isOver() || isMoving(), 2 * MAX_STALL);
+}
+
+/** Returns false if the leader refuses the command, or is replaced before all servers have it. */
+async function replicateCommand(story: RaftStory, leader: NodeId, step: string): Promise<boolean> {
+  const accepted = await story.propose(leader);
+  if (!accepted) return false;
+  const { command, term } = accepted;
+  const hasCommand = (id: NodeId): boolean =>
+    step === 'B2' ? hasCommandOnDisk(story, id, command) : story.isApplied(command, [id]);
+  const isDone = (): boolean => hasCommand(leader) && findAvailable(story).every(hasCommand);
+  await story.until(() => isDone() || story.leaderTerm() !== term, MAX_WAIT);
+  return isDone();
+}
+
+const read = (story: RaftStory, leader: NodeId): Promise<unknown> =>
+  Promise.race([readFrom(story, leader), story.sleep(READ_TIME)]);
+
+/** Returns false if this run has no further disturbance. */
+async function disturbOnceMore(story: RaftStory, scenario: Scenario): Promise<boolean> {
+  const disturbance = varyLastDisturbance(story, scenario);
+  if (disturbance === 'none') return false;
+  if (disturbance === 'late repeats') {
+    story.note('Final check: some earlier requests arrive again.');
+    repeatRequests(story);
+    return true;
+  }
+  const node = story.dice.pick(findAvailable(story));
+  story.note(`Final check: ${node} restarts.`);
+  if (disturbance === 'snapshot and restart') {
+    const index = story.lastApplied(node);
+    void story.takeSnapshot(node);
+    await story.until(() => snapshotIndexOnDisk(story, node) >= index, 200);
+  }
+  const restart = story.world.beginFault({ kind: 'crash', node });
+  await story.sleep(5);
+  restart();
+  story.world.declareCalm();
+  return true;
+}

@@ -1,0 +1,55 @@
+/** What varies by seed in Lab 3. None of it is in `RaftStory`, which Labs 4 and 5 extend. */
+import { createDice, type Intervention, type RpcMessage } from '#harness';
+import { isFields } from '../../../kit/values.ts';
+import { hasFinalCheck, lastStepOf, type Scenario } from '../../../kit/scenario.ts';
+import type { RaftStory } from './raft-story.ts';
+
+const MAX_COPIES = 12;
+
+/** For scenarios that work with any number of servers. */
+export const varyClusterSize = (story: RaftStory): number =>
+  story.vary('cluster size', [3, 2, 4, 3, 5]);
+
+/** The number of committed entries that a follower has yet to apply. */
+export const varyBacklog = (story: RaftStory): number => story.vary('backlog', [0, 40, 0, 75]);
+
+export type LastDisturbance = 'none' | 'late repeats' | 'restart' | 'snapshot and restart';
+
+/** Whether a restarted server must recover everything that it can have saved by this step. */
+export const survivesRestart = (step: string): boolean =>
+  step === 'A4' || step.startsWith('C') || step >= 'D3';
+
+/** What the final check does to a cluster that has recovered, before checking it again. */
+export function varyLastDisturbance(story: RaftStory, scenario: Scenario): LastDisturbance {
+  const step = lastStepOf(scenario);
+  const pick = story.vary<LastDisturbance>('last disturbance', ['none', 'late repeats', 'none', 'restart']);
+  if (pick !== 'restart') return step < 'A3' ? 'none' : pick;
+  // Randomized scenarios have enough restarts of their own.
+  if (!survivesRestart(step) || scenario.shape === 'swarm') return 'none';
+  return step === 'D3' ? 'snapshot and restart' : 'restart';
+}
+
+const heldCopies = new WeakMap<RaftStory, Intervention[]>();
+
+/** In runs with late repeats, keeps copies of a few requests of each method from the whole run. */
+export function copyRequests(story: RaftStory, scenario: Scenario): void {
+  if (!hasFinalCheck(scenario)) return;
+  const dice = createDice(story.seed, 'late repeats');
+  const copies: Intervention[] = [];
+  const counts = new Map<string, number>();
+  let isWanted: boolean | undefined; // `story.vary` works only once the run has begun.
+  heldCopies.set(story, copies);
+  story.on('send', ({ node: from, to, number, message, forged }) => {
+    isWanted ??= varyLastDisturbance(story, scenario) === 'late repeats';
+    if (!isWanted || forged || !isFields(message) || message['kind'] !== 'rpc') return;
+    const { method } = message as RpcMessage;
+    const nth = (counts.get(method) ?? 0) + 1;
+    counts.set(method, nth);
+    if (copies.length < MAX_COPIES && dice.chance(1 / (nth + 1)))
+      copies.push(story.world.intervene({ kind: 'hold', copy: true }, { from, to, number }));
+  });
+}
+
+export function repeatRequests(story: RaftStory): void {
+  for (const copy of story.dice.shuffled(heldCopies.get(story) ?? [])) copy.release();
+}
