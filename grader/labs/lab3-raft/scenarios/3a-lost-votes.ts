@@ -25,8 +25,10 @@ export default defineScenario({
     const asked = (): boolean => [...terms.values()].every(({ size }) => size >= TERMS);
     story.note(`Every vote request is lost until each server has campaigned in ${TERMS} terms.`);
     nemesis.drop(matchRequests('RequestVote'));
-    const all = await story.until(asked, 14_000);
+    await story.until(asked, 14_000);
+    // With pre-vote, not every timeout leads to an election.
+    if (!asked() && story.design.preVotes > 0) await story.until(asked, 46_000);
     const fewest = Math.min(...[...terms.values()].map(({ size }) => size));
-    story.witness('candidates', all, `a server asked in only ${fewest} terms in 14 seconds`);
+    story.witness('candidates', asked(), `a server asked in only ${fewest} terms`);
   },
 });

@@ -7,6 +7,8 @@ import {
   messageTerm,
   drawClusterSize,
   startWideTraffic,
+  reachAgreement,
+  waitsForWitnesses,
   witnessApplied,
 } from '#kit/lab3';
 import { sleepThroughFaults } from '#kit/wide';
@@ -38,6 +40,8 @@ export default defineScenario({
     startWideTraffic(story, { for: BUSY, gap: dice.between(50, 150) });
     if (dice.chance(0.5)) await disruptLeadersUntil(story, BUSY);
     else await sleepThroughFaults(story, BUSY);
+    while (waitsForWitnesses(story) && !story.isAppliedBy(10, 1) && story.now() < 4 * BUSY)
+      await reachAgreement(story, 1, BUSY);
     witnessApplied(story, 'applied', 10);
   },
 });

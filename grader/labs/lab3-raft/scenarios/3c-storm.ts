@@ -1,6 +1,5 @@
 import { generateStorm } from '#harness';
 import { defineScenario, startTraffic } from '#kit/lab3';
-import { sleepThroughFaults } from '#kit/wide';
 
 const BUSY = 1500;
 
@@ -39,7 +38,7 @@ export default defineScenario({
     const [nth, after] = [dice.integer(3, 9), dice.between(0.1, 0.9)];
     nemesis.beginFaultWhen({ event: 'save', node, nth, after }, { kind: 'crash', node }, 100);
     const clients = startTraffic(story, { gap: 60 });
-    await sleepThroughFaults(story, BUSY);
+    await story.sleep(BUSY);
     clients.stop();
   },
 });

@@ -1,6 +1,5 @@
 import { generateStorm } from '#harness';
 import { defineScenario, startTraffic } from '#kit/lab3';
-import { sleepThroughFaults } from '#kit/wide';
 
 const BUSY = 1500;
 
@@ -39,7 +38,7 @@ export default defineScenario({
         void story.sleep(after).then(() => nemesis.crash(node, { for: 100 }));
     });
     const clients = startTraffic(story, { gap: 45 });
-    await sleepThroughFaults(story, BUSY);
+    await story.sleep(BUSY);
     clients.stop();
   },
 });

@@ -14,7 +14,7 @@ export default defineScenario({
   },
   async run(story) {
     const { dice, nemesis } = story;
-    story.startServers(5);
+    story.startServers(5, { returnsReadIndex: true });
     const old = await story.waitForLeader();
     if (old === undefined) return;
     const first = await story.propose(old);

@@ -28,7 +28,7 @@ export default defineScenario({
   },
   async run(story) {
     const { dice, nemesis } = story;
-    story.startServers(3);
+    story.startServers(3, { returnsReadIndex: true });
     const old = await story.waitForLeader();
     if (old === undefined) return;
     const first = await story.propose(old);

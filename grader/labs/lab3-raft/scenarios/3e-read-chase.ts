@@ -28,6 +28,7 @@ export default defineScenario({
     story.startServers(drawClusterSize(dice), {
       ...drawSnapshotOptions(dice),
       preVote: dice.chance(0.5),
+      returnsReadIndex: true,
     });
     startWideTraffic(story, { for: BUSY, gap: dice.between(80, 250) });
     const onAnswer = (): void => story.witness('read', story.leaderTerm() > 1);

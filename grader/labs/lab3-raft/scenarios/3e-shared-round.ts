@@ -13,7 +13,7 @@ export default defineScenario({
   witnesses: { late: 'old replies reached a leader after its successor had committed a command' },
   async run(story) {
     const { nemesis } = story;
-    story.startServers(3);
+    story.startServers(3, { returnsReadIndex: true });
     const old = (await reachAgreement(story))?.leader;
     if (old === undefined) return;
     const others = story.otherServers(old);

@@ -33,7 +33,11 @@ export default defineScenario({
   },
   async run(story) {
     const { dice, nemesis } = story;
-    const ids = story.startServers(dice.pick([3, 3, 5]), { preVote: true, snapshotEvery: 8 });
+    const ids = story.startServers(dice.pick([3, 3, 5]), {
+      preVote: true,
+      returnsReadIndex: true,
+      snapshotEvery: 8,
+    });
     nemesis.makeUnreliable();
     const kinds = ['crash', 'pause', 'isolate', 'halves', 'bridge', 'one-way'] as const;
     nemesis.schedulePlan(generateSwarm(story.seed, { nodes: ids, until: BUSY, kinds }));

@@ -22,7 +22,12 @@ export const survivesRestart = (step: string): boolean =>
 /** What the final check does to a cluster that has recovered, before checking it again. */
 export function varyLastDisturbance(story: RaftStory, scenario: Scenario): LastDisturbance {
   const step = lastStepOf(scenario);
-  const pick = story.vary<LastDisturbance>('last disturbance', ['none', 'late repeats', 'none', 'restart']);
+  const pick = story.vary<LastDisturbance>('last disturbance', [
+    'none',
+    'late repeats',
+    'none',
+    'restart',
+  ]);
   if (pick !== 'restart') return step < 'A3' ? 'none' : pick;
   // Randomized scenarios have enough restarts of their own.
   if (!survivesRestart(step) || scenario.shape === 'swarm') return 'none';

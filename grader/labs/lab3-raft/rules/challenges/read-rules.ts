@@ -141,7 +141,8 @@ class ReadRules extends Rules<Context> implements Monitor {
           'but its read returns undefined.',
         [begun, cite(event, 'the read returns undefined')],
       );
-    if (applied === undefined || !known || applied >= known.index) return;
+    if (applied === undefined || !known) return;
+    if (applied >= known.index) return this.#checkIndex(read, known, event);
     const proof = [
       cite(known.event, `applies entries up to ${known.index}`),
       begun,
@@ -156,6 +157,20 @@ class ReadRules extends Rules<Context> implements Monitor {
           'is committed?'
         : '');
     this.report('read-is-fresh', node, text, proof);
+  }
+
+  /** A service that applies entries promptly hides an index that is too low. */
+  #checkIndex(read: OpenRead, known: AppliedEntry, event: EventOf<'return'>): void {
+    const { index = Infinity } = event.value as { readonly index?: number };
+    if (index >= known.index) return;
+    const text =
+      `On ${read.node}, readIndex returned ${index}, but ${known.event.node} had applied entry ` +
+      `${known.index} before the read began. The index must cover every committed entry.`;
+    this.report('read-is-fresh', read.node, text, [
+      cite(known.event, `applies entries up to ${known.index}`),
+      cite(read.event, 'a read begins'),
+      cite(event, `answers the read with index ${index}`),
+    ]);
   }
 }
 
