@@ -20,6 +20,10 @@ export class Minority {
       else this.#nodes.delete(node);
   }
 
+  get isEmpty(): boolean {
+    return this.#nodes.size === 0;
+  }
+
   has(node: NodeId): boolean {
     return this.#nodes.has(node);
   }

@@ -76,11 +76,18 @@ export function parseClientReply(
  * The requests that a command in the log holds, at any depth: alone, in a batch, or in a wrapper.
  */
 export function requestsIn(command: Plain): readonly ClientRequestArgs[] {
-  if (typeof command !== 'object' || command === null) return [];
-  if (Array.isArray(command)) return command.flatMap((one: Plain) => requestsIn(one));
-  const { operation, ...rest } = command as { readonly [field: string]: Plain };
-  const others = Object.values(rest).flatMap(requestsIn);
-  return isOperation(operation) ? [command as unknown as ClientRequestArgs, ...others] : others;
+  const requests: ClientRequestArgs[] = [];
+  collectRequests(command, requests);
+  return requests;
+}
+
+/** Copies nothing, because it visits every applied command, including whole shards in Lab 5. */
+function collectRequests(command: Plain | undefined, requests: ClientRequestArgs[]): void {
+  if (typeof command !== 'object' || command === null) return;
+  const fields = command as { readonly [field: string]: Plain };
+  if (isOperation(fields['operation'])) requests.push(command as unknown as ClientRequestArgs);
+  for (const name of Object.keys(fields))
+    if (name !== 'operation') collectRequests(fields[name], requests);
 }
 
 export const operationsIn = (command: Plain): readonly Operation[] =>

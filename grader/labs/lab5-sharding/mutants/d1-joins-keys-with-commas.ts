@@ -7,7 +7,7 @@ import { startWithStore } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'A group checks for lock conflicts against a comma-joined string of the locked keys.',
   killers: ['5d-swarm'],
-  rule: 'tx/no-lost-update',
+  rule: 'tx/all-or-nothing',
 });
 
 class Mutant extends LockingStore {

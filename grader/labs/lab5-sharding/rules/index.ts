@@ -4,9 +4,12 @@ import type { MonitorFactory, RuleBook } from '../../../kit/monitor.ts';
 import { commitRules } from './moves/commit-rules.ts';
 import { deadlineMonitor } from './transactions/deadline-rules.ts';
 import { decisionMonitor, explainByDecisions } from './transactions/decision-rules.ts';
+import { evictionRules } from './store/eviction-rules.ts';
+import { handoverRules } from './moves/handover-rules.ts';
 import { mapRules } from './map/map-rules.ts';
 import { progressRules } from './progress/progress-rules.ts';
 import { raftRulesMonitor } from './store/raft-rules.ts';
+import { recoveryRules } from './progress/recovery-rules.ts';
 import { resultMonitor } from './wire/result-forms.ts';
 import { ruleTexts } from './rule-texts.ts';
 import { RunFacts } from './facts/run-facts.ts';
@@ -22,11 +25,14 @@ import { wireMonitor } from './wire/wire-rules.ts';
 const groups = [
   mapRules,
   stepRules,
+  handoverRules,
   commitRules,
   servingRules,
   sessionRules,
+  evictionRules,
   storageRules,
   progressRules,
+  recoveryRules,
   unlockRules,
 ];
 

@@ -6,6 +6,7 @@ export default defineScenario({
   title: 'the shards stay balanced through any sequence of joins and leaves.',
   note: '19-sharding#balance',
   shape: 'story',
+  finalCheck: { skip: 'it only calls pure functions' },
   witnesses: { many: 'there were more groups than shards' },
   async run(story) {
     const { dice } = story;

@@ -7,6 +7,7 @@ export default defineScenario({
   note: '19-sharding#balance',
   shape: 'story',
   extraRules: ['few-moves'],
+  finalCheck: { skip: 'it only calls pure functions' },
   witnesses: { uneven: 'one group had three shards more than another' },
   async run(story) {
     const { dice } = story;

@@ -6,6 +6,7 @@ export default defineScenario({
   title: 'the only group in the map owns every shard and cannot leave.',
   note: '19-sharding#the-map',
   shape: 'story',
+  finalCheck: { skip: 'it only calls pure functions' },
   witnesses: { last: 'the last group was told to leave' },
   async run(story) {
     story.startPlanner();

@@ -19,6 +19,7 @@ export default defineScenario({
   note: '19-sharding#the-map',
   shape: 'story',
   extraRules: ['few-moves'],
+  finalCheck: { skip: 'it only calls pure functions' },
   witnesses: { uneven: 'a move left the map unbalanced' },
   async run(story) {
     const { dice } = story;

@@ -31,7 +31,5 @@ export default defineScenario({
     };
     await Promise.all(CONTROLLERS.map(work));
     story.witness('long', story.map.newest.num > 10);
-    await story.healCluster();
-    await story.join(GROUPS, 'k2');
   },
 });

@@ -1,5 +1,5 @@
 import { createSplitPuts } from '#kit/lab4';
-import { defineScenario, type ShardStory } from '#kit/lab5';
+import { defineScenario, varyGroupSize, type ShardStory } from '#kit/lab5';
 import { OVER_128, isNthSeed } from '#kit/wide';
 
 type Operation = Parameters<ShardStory['call']>[1];
@@ -32,7 +32,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { back: 'a shard came back to its first owner' },
   async run(story) {
-    story.startCluster({ groups: 2 });
+    story.startCluster({ groups: 2, servers: varyGroupSize(story) });
     story.startClients(['c1', 'c2']);
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
@@ -47,6 +47,5 @@ export default defineScenario({
     if (isNthSeed(story, 2)) await moveAgainAndAgain(story);
     if (isNthSeed(story, 3)) await moveWithData(story, createManyPuts());
     if (isNthSeed(story, 4)) await moveWithData(story, createSplitPuts());
-    await story.settle('c2');
   },
 });

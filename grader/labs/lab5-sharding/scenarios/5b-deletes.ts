@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab5';
+import { defineScenario, varyGroupSize } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['B5'],
@@ -6,10 +6,17 @@ export default defineScenario({
   title: 'a group discards the data of a shard that has migrated away.',
   note: '19-sharding#delete',
   shape: 'story',
-  extraRules: ['keeps-nothing'],
+  extraRules: ['keeps-nothing', 'deletes-in-time'],
   witnesses: { saved: 'the old owner saved a snapshot after the move' },
   async run(story) {
-    story.startCluster({ groups: 2 });
+    const servers = varyGroupSize(story);
+    story.startCluster({ groups: 2, servers });
+    if (servers > 1) {
+      // These servers miss the first election, so a delete has to look for the leader.
+      story.crash('g1a', 'g2c');
+      await story.sleep(1000);
+      story.restart('g1a', 'g2c');
+    }
     story.startClients(['c1', 'c2']);
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
@@ -17,11 +24,13 @@ export default defineScenario({
     for (const key of ['a', 'i', 'q', 'y']) await story.put('c1', { key });
     await story.move(0, 'g2');
     story.on('durable', ({ node, cells }) =>
-      story.witness('saved', node === 'g1' && 'snapshot' in cells),
+      story.witness('saved', node.startsWith('g1') && 'snapshot' in cells),
     );
     const key = 'abcdefgh'.charAt(stays);
     // More than a log may hold.
     for (let i = 0; i < 64; i++) await story.put('c2', { key });
-    await story.settle('c2');
+    // A group that leaves must delete all of its shards.
+    const num = await story.leave(['g2']);
+    await story.waitForProgress(() => story.map.isFinished(num));
   },
 });

@@ -48,6 +48,5 @@ export default defineScenario({
     rest.end();
     await move;
     await Promise.all([story.append('c1'), story.append('c2', { key: 'abcdefgh'.charAt(comes) })]);
-    await story.settle('c1');
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab5';
+import { defineScenario, varyGroupSize } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['B3'],
@@ -8,7 +8,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { moved: 'four shards with data moved' },
   async run(story) {
-    story.startCluster({ groups: 2 });
+    story.startCluster({ groups: 2, servers: varyGroupSize(story) });
     story.startClients(['c1', 'c2'], 8);
     await story.join(['g1']);
     const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
@@ -20,6 +20,6 @@ export default defineScenario({
     const num = await story.join(['g2']);
     story.witness('moved', story.map.movesOf(num).length === 4);
     await appendAll('c2');
-    await story.settle();
+    await story.leave(['g1']);
   },
 });

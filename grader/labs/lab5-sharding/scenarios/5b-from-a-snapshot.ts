@@ -29,6 +29,5 @@ export default defineScenario({
     lost.lift();
     await Promise.all([move, stale]);
     await story.append('c2');
-    await story.settle('c1');
   },
 });

@@ -27,6 +27,5 @@ export default defineScenario({
     story.crash(leader);
     await story.append('c1');
     story.witness('another', last !== leader);
-    await story.settle('c2');
   },
 });

@@ -28,6 +28,5 @@ export default defineScenario({
     loss.lift();
     await repeated;
     await story.append('c2');
-    await story.settle('c2');
   },
 });

@@ -1,4 +1,5 @@
-import { defineScenario } from '#kit/lab5';
+import { crowdShard, defineScenario, varyGroupSize } from '#kit/lab5';
+import { isNthSeed } from '#kit/wide';
 
 export default defineScenario({
   steps: ['B4'],
@@ -9,7 +10,7 @@ export default defineScenario({
   witnesses: { same: 'clerks registered with the same shard before and after it moved' },
   async run(story) {
     const { dice } = story;
-    story.startCluster({ groups: 2 });
+    story.startCluster({ groups: 2, servers: varyGroupSize(story) });
     story.startClients(['c1', 'c2'], 8);
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
@@ -23,6 +24,7 @@ export default defineScenario({
     await useClerks('c2');
     story.witness('same', story.map.newest.shards[0] === 'g2' && story.map.hasArrived());
     await useClerks('c1');
-    await story.settle('c2');
+    // The shard evicts its oldest sessions, whose clerks must register again in the final check.
+    if (isNthSeed(story, 2)) await crowdShard(story, 'a');
   },
 });

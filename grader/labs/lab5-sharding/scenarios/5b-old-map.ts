@@ -30,6 +30,5 @@ export default defineScenario({
     story.crash(...groups);
     for (const within of [310, 330, 350, 370]) await story.append('c1', { within });
     story.restart(...groups);
-    await story.settle('c1');
   },
 });

@@ -40,6 +40,5 @@ export default defineScenario({
     story.restart('g1');
     await next;
     await callAll(story, 10_000);
-    await story.settle();
   },
 });

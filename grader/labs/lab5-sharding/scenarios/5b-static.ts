@@ -25,6 +25,5 @@ export default defineScenario({
     await story.install(6, 'g1');
     story.witness('refused', refusal !== undefined);
     await story.ask('c2', 'g1', { op: 'append', key: 'g', value: story.nextValue() });
-    await story.settle();
   },
 });

@@ -57,6 +57,5 @@ export default defineScenario({
       copies.release(2);
     }
     story.witness('long', story.map.newest.num > 10);
-    await story.settle('c1');
   },
 });

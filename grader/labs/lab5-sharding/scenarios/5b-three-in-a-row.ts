@@ -1,4 +1,4 @@
-import { defineScenario, matchSteps } from '#kit/lab5';
+import { defineScenario, matchSteps, varyGroupSize } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['B3'],
@@ -8,7 +8,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { moved: 'three configurations in a row moved the same shard' },
   async run(story) {
-    story.startCluster({ groups: 3, controllers: 3 });
+    story.startCluster({ groups: 3, servers: varyGroupSize(story), controllers: 3 });
     story.startClients(['c1', 'c2']);
     const groups = ['g1', 'g2', 'g3'];
     await story.join(groups);
@@ -27,6 +27,5 @@ export default defineScenario({
     const writes = [story.append('c1'), story.append('c2')];
     await Promise.all([...moves, ...writes]);
     story.witness('moved', story.map.newest.num >= first + 3);
-    await story.settle('c2');
   },
 });

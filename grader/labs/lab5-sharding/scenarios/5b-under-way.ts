@@ -83,6 +83,5 @@ export default defineScenario({
     );
     await story.append('c1');
     await story.get('c3', { clerk: 2 });
-    await story.settle('c1');
   },
 });

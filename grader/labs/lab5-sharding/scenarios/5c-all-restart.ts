@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab5';
+import { defineScenario, varyGroupSize, varySnapshot } from '#kit/lab5';
 import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
@@ -9,8 +9,8 @@ export default defineScenario({
   shape: 'story',
   witnesses: { frozen: 'all nodes restarted in the middle of a migration' },
   async run(story) {
-    story.startCluster({ groups: 2, controllers: 2 });
-    story.startClients(['c1', 'c2']);
+    story.startCluster({ groups: 2, servers: varyGroupSize(story), controllers: 2 });
+    story.startClients(['c1', 'c2'], 4);
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
     await story.append('c1');
@@ -22,12 +22,12 @@ export default defineScenario({
     void story.changeMap({ move: 0, to: 'g2' });
     await story.waitForProgress(() => lost.count > 0);
     story.witness('frozen', lost.count > 0);
-    const nodes = ['s1', 'g1', 'g2', 'k1', 'k2'];
+    await varySnapshot(story, 'c2', 'g1');
+    const nodes = ['s1', ...story.serverIds, 'k1', 'k2'];
     story.crash(...nodes);
     lost.lift();
     await story.sleep(20);
     story.restart(...nodes);
     await Promise.all([story.append('c1'), story.append('c2')]);
-    await story.settle('c1');
   },
 });

@@ -32,6 +32,5 @@ export default defineScenario({
     story.witness('both', lost.count > 0 && isChanged());
     await story.append('c1');
     await story.append('c2', { key: 'b' });
-    await story.settle('c2');
   },
 });

@@ -57,7 +57,6 @@ export default defineScenario({
     await story.append('c2', { key: moving });
     await story.move(0, story.map.newest.shards[0] === 'g1' ? 'g2' : 'g1', 'k2');
     await story.append('c1', { key: moving });
-    await story.settle('c1');
   },
 });
 

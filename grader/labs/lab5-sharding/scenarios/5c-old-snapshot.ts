@@ -1,4 +1,4 @@
-import { copySteps, defineScenario, fillLog } from '#kit/lab5';
+import { copySteps, defineScenario, fillLog, varyGroupSize } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['C1'],
@@ -8,7 +8,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { late: 'a duplicate of each migration step arrived after a snapshot restore' },
   async run(story) {
-    story.startCluster({ groups: 2, controllers: 2 });
+    story.startCluster({ groups: 2, servers: varyGroupSize(story), controllers: 2 });
     story.startClients(['c1', 'c2', 'c3'], 4);
     await story.join(['g1', 'g2']);
     await story.move(0, 'g2');
@@ -21,10 +21,11 @@ export default defineScenario({
     await story.move(0, 'g2');
     await story.append('c1');
     await fillLog(story, 'c2', 'g1');
+    const { g1 = [] } = story.serversOf(['g1']);
     let isRestored = false;
-    story.on('probe', ({ node, name }) => (isRestored ||= node === 'g1' && name === 'restore'));
-    story.crash('g1');
-    story.restart('g1');
+    story.on('probe', ({ node, name }) => (isRestored ||= g1.includes(node) && name === 'restore'));
+    story.crash(...g1);
+    story.restart(...g1);
     await story.sleep(20);
     for (const copy of old.copies) {
       copy.release();
@@ -35,6 +36,5 @@ export default defineScenario({
     // k2 has not taken the steps of the newest configuration yet.
     await story.move(0, 'g1', 'k2');
     await story.append('c1');
-    await story.settle('c3');
   },
 });

@@ -4,6 +4,7 @@ import {
   copyRequests,
   defineScenario,
   drawShardKeys,
+  endRound,
   parseStepReply,
   repeatRounds,
   shardOf,
@@ -50,10 +51,7 @@ export default defineScenario({
         until,
         within: 1500,
       });
-      await story.sleep(BUSY);
-      await story.healCluster();
-      await Promise.all([traffic, changes]);
+      await endRound(story, until, () => story.witnessed.has('frozen'), [traffic, changes]);
     });
-    await story.settle('c1');
   },
 });

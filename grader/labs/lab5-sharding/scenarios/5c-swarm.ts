@@ -5,6 +5,7 @@ import {
   copyRequests,
   defineScenario,
   drawShardKeys,
+  endRound,
   moveKey,
   parseStep,
   parseStepReply,
@@ -65,11 +66,8 @@ export default defineScenario({
         until,
         within: 800,
       });
-      await story.sleep(BUSY);
-      await story.healCluster();
-      await Promise.all([traffic, changes]);
+      await endRound(story, until, hasMoved, [traffic, changes]);
     });
-    await story.settle('c1');
     story.witness('moved', hasMoved());
   },
 });

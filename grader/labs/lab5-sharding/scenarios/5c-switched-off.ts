@@ -66,6 +66,5 @@ export default defineScenario({
     pause.end();
     await moved;
     await Promise.all([story.append('c1'), story.append('c2')]);
-    await story.settle('c1');
   },
 });

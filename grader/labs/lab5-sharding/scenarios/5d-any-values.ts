@@ -94,6 +94,5 @@ export default defineScenario({
     if (isNthSeed(story, 2)) await writeTogether(story, createManyPairs());
     if (isNthSeed(story, 3)) await writeTogether(story, splitTexts(ALL_SHARDS).flat());
     if (isNthSeed(story, 4)) await transactHundreds(story);
-    await story.settle('c2');
   },
 });

@@ -59,6 +59,5 @@ export default defineScenario({
     for (; story.now() < until; await story.sleep(4)) copies.release(1);
     await traffic;
     story.witness('late', copies.count >= 10);
-    await story.settle('c2');
   },
 });

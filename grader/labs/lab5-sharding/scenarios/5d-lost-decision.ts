@@ -47,6 +47,5 @@ export default defineScenario({
       await story.waitForProgress(() => lost.count > 0);
       lost.lift();
     }
-    await story.settle('c1');
   },
 });

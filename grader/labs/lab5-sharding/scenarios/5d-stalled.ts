@@ -54,7 +54,6 @@ export default defineScenario({
     stall.fault?.end();
     await story.until(() => write.isOver || hasCrashed, 70_000);
     await transfer(story, 'c1', keys);
-    await story.settle('c2');
   },
 });
 

@@ -5,12 +5,14 @@ import {
   copyRequests,
   defineScenario,
   drawShardKeys,
+  endRound,
   onWritten,
   repeatRounds,
   restartGroupsAfterSnapshots,
   runTransactions,
   shardOf,
   strikeNodes,
+  varyGroupSize,
 } from '#kit/lab5';
 import { followRun } from '#kit/wide';
 
@@ -30,7 +32,7 @@ export default defineScenario({
   },
   async run(story) {
     const { dice, nemesis } = story;
-    const servers = dice.chance(0.2) ? 3 : 1;
+    const servers = varyGroupSize(story, 'swarm');
     const groups = GROUPS.slice(0, servers === 1 ? 3 : 2);
     story.startCluster({ groups: groups.length, servers, transactions: true });
     // Two clerks of one client need different names, too.
@@ -68,11 +70,8 @@ export default defineScenario({
         within: 1000,
         writesEmpty: isFirst,
       });
-      await story.sleep(BUSY);
-      await story.healCluster();
-      await Promise.all([traffic, changes]);
+      await endRound(story, until, hasMoved, [traffic, changes]);
     });
-    await story.settle('c1');
     story.witness('moved', hasMoved());
   },
 });

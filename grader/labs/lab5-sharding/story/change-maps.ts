@@ -1,5 +1,6 @@
 import type { Millis, NodeId } from '#harness';
 import type { Change, GroupId, Shard } from '../../../../labs/lab5-sharding/types.ts';
+import { endsWithBareMajority, sleepThroughFaults } from '../../../kit/bare-majority.ts';
 import type { ShardStory } from './shard-story.ts';
 
 /** A shard moves, or a group comes or goes. */
@@ -39,6 +40,23 @@ export async function repeatRounds(
   runRound: (isFirst: boolean) => Promise<void>,
 ): Promise<void> {
   for (let round = 0; round < 4 && !isEnough(); round++) await runRound(round === 0);
+}
+
+/**
+ * Waits until a round of faults is over, heals the cluster, and waits for the round's `traffic`. In
+ * a run that ends with a bare majority, the last round stops at a random moment without healing.
+ */
+export async function endRound(
+  story: ShardStory,
+  until: Millis,
+  isLast: () => boolean,
+  traffic: readonly Promise<void>[],
+): Promise<void> {
+  await sleepThroughFaults(story, until - story.now());
+  if (endsWithBareMajority(story, { shape: 'swarm' }) && isLast()) return;
+  await story.sleep(Math.max(0, until - story.now()));
+  await story.healCluster();
+  await Promise.all(traffic);
 }
 
 /** Rules find out why an answer takes so long. */

@@ -2,6 +2,7 @@
 import type { NodeId } from '#harness';
 import type { OngoingFault } from '../../../kit/nemesis.ts';
 import type { ScenarioOf } from '../../../kit/scenario.ts';
+import { varyGroupSize } from './setup.ts';
 import type { ShardStory } from './shard-story.ts';
 import { matchSteps, parseStep, parseStepReply, STEPS, type StepMethod } from './wire.ts';
 
@@ -119,13 +120,12 @@ export const interruptedMove = (
   shape: 'story',
   witnesses: { late: 'a duplicate of each step arrived after a migration was interrupted' },
   async run(story) {
-    story.startCluster({ groups: 2, controllers: 2 });
+    story.startCluster({ groups: 2, servers: varyGroupSize(story), controllers: 2 });
     story.startClients(['c1', 'c2', 'c3']);
     await story.join(['g1', 'g2']);
     await interruptMove(story, moment, interruption);
     await story.append('c1');
     await story.move(0, 'g2', 'k2');
     for (const client of ['c1', 'c2', 'c3']) await story.append(client);
-    await story.settle('c1');
   },
 });

@@ -1,6 +1,7 @@
 import type { EventOf, Millis, NodeId, Plain, TraceEvent } from '#harness';
 import {
   FIRST_CONFIG,
+  SHARDS,
   type Config,
   type GroupId,
   type Shard,
@@ -8,6 +9,8 @@ import {
 import { isFields } from '../../../kit/values.ts';
 import { DirectoryStore } from './directory-store.ts';
 import { parseStep, parseStepReply, type StepMethod, type StepRequest } from './wire.ts';
+
+export const ALL_SHARDS: readonly Shard[] = Array.from({ length: SHARDS }, (_, shard) => shard);
 
 /** A shard that a configuration gives to another group. */
 export type ShardMove = {
@@ -69,6 +72,8 @@ export type ConfigWrite = {
 export class MapTracker {
   /** By their numbers. */
   readonly configs: Config[] = [FIRST_CONFIG];
+  /** Cached, because scenarios check for finished moves after every event. */
+  readonly #moves: (readonly ShardMove[])[] = [];
   readonly #directory = new DirectoryStore();
   readonly #onWrite: (write: ConfigWrite) => void;
   readonly #requests = new Map<number, StepRequest>();
@@ -86,12 +91,12 @@ export class MapTracker {
   /** The moves of a configuration; none if it does not stand. */
   movesOf(num: number): readonly ShardMove[] {
     const [before, after] = [this.configs[num - 1], this.configs[num]];
-    return before && after ? movesBetween(before, after) : [];
+    return before && after ? (this.#moves[num] ??= movesBetween(before, after)) : [];
   }
 
-  /** The newest move of a shard. */
-  lastMoveOf(shard: Shard): ShardMove | undefined {
-    for (let { num } = this.newest; num > 0; num--) {
+  /** The newest move of a shard, up to configuration `last`. */
+  lastMoveOf(shard: Shard, last = this.newest.num): ShardMove | undefined {
+    for (let num = last; num > 0; num--) {
       const move = this.movesOf(num).find((one) => one.shard === shard);
       if (move) return move;
     }

@@ -1,5 +1,6 @@
 import type { BootNode, Millis, NodeId, Plain, World } from '#harness';
 import { KvStory, Turns } from '#kit/lab4';
+import type { Key } from '#lab4';
 import type { Application } from '../../../../labs/lab5-sharding/node.ts';
 import type {
   Change,
@@ -49,6 +50,12 @@ export class ShardStory extends KvStory {
   readonly map = new MapTracker();
   /** It is in shard 0. */
   protected override readonly defaultKey = 'a';
+  /** @internal The controllers that `startCluster` has started. */
+  readonly controllerIds: NodeId[] = [];
+  /** @internal The group to which `install` last gave each shard. */
+  readonly scriptedOwners = new Map<Shard, GroupId>();
+  /** @internal The clerk and key of each client's latest call or transaction. */
+  readonly lastCalls = new Map<NodeId, { readonly clerk: number; readonly key: Key }>();
   readonly #changes = new Turns(this.world);
   #forged = 0;
   #groups: Config['groups'] = {};
@@ -100,12 +107,39 @@ export class ShardStory extends KvStory {
   }
 
   #start(id: NodeId, role: NodeRole): void {
+    if (role.role === 'controller') this.controllerIds.push(id);
     this.startNode(id, role as Plain);
   }
 
   protected override clientRole(clerks: number): Plain {
     const role = { role: 'client', directory: DIRECTORY, clerks, ...this.#transactions } as const;
     return role satisfies NodeRole;
+  }
+
+  protected override askClerk(
+    client: NodeId,
+    keys: readonly Key[],
+    method: string,
+    ...args: readonly Plain[]
+  ): Promise<Plain> {
+    const [key] = keys;
+    if (key !== undefined) this.lastCalls.set(client, { clerk: Number(args[0]), key });
+    return super.askClerk(client, keys, method, ...args);
+  }
+
+  /** @internal The groups that `startCluster` has started. */
+  get groupIds(): readonly GroupId[] {
+    return Object.keys(this.#groups);
+  }
+
+  /** @internal Whether the cluster runs the servers and clerks of Part D. */
+  get hasTransactions(): boolean {
+    return this.#transactions.transactions === true;
+  }
+
+  /** @internal Whether a running controller has a pending `change`. */
+  get isChanging(): boolean {
+    return this.#changes.isAnyOpen;
   }
 
   override describeProgress(): string {
@@ -176,6 +210,7 @@ export class ShardStory extends KvStory {
   /** B1, B2: gives a group of one server a new shard. In later steps, controllers do it. */
   async install(shard: Shard, group: GroupId, num = 1): Promise<void> {
     const args = { shard, num, state: null };
+    this.scriptedOwners.set(shard, group);
     // No call of a node has such a number.
     const call = -++this.#forged;
     this.nemesis.forge('k1', group, { kind: 'rpc', method: 'InstallShard', call, args });

@@ -140,7 +140,8 @@ export class RunFacts {
   }
 
   #observeDelivery({ message, delivery }: EventOf<'deliver'>): void {
-    const step = this.#steps.get(parseStep(message)?.call ?? -1);
+    const request = parseStep(message);
+    const step = request && this.#steps.get(request.call);
     if (step) this.#watchers.notify('onStepDelivered', step, delivery);
   }
 }

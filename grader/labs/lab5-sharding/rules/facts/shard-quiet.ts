@@ -34,7 +34,7 @@ export class ShardQuiet extends QuietPeriodTracker {
   }
 
   #isAwake(node: NodeId): boolean {
-    return this.#facts.world.nodes.get(node)?.isAwake ?? false;
+    return !this.minority.has(node) && (this.#facts.world.nodes.get(node)?.isAwake ?? false);
   }
 
   /** Whether all groups of the map are there; of a run that was shortened, some may be missing. */

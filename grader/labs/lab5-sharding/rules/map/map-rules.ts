@@ -22,6 +22,7 @@ const RULES = [
   'balanced',
   'few-moves',
   'only-the-change',
+  'changes-on-request',
   'written-once',
   'changes-count',
 ] as const;
@@ -79,6 +80,12 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
       return this.report('shards-have-owners', node, said, written);
     }
     if (before === undefined && last) {
+      // A custom scenario may write a configuration itself, through a client.
+      const isOwnWrite = writer && this.facts.roles.get(writer.node)?.role !== 'client';
+      if (isOwnWrite && this.facts.openChanges.size === 0 && !isSameMap(last, config)) {
+        const said = `Configuration ${num} changes the map, but no call to change was pending.`;
+        this.report('changes-on-request', writer.node, said, written);
+      }
       const problem = findConfigProblem(last, config) ?? this.#findOtherChange(last, config);
       return this.#reportProblem(problem, node, written);
     }
@@ -91,7 +98,7 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
 
   /** A controller may write a configuration that changes nothing, for example as a marker. */
   #findOtherChange(last: Config, config: Config): MapProblem | undefined {
-    if (isDeepEqual([last.shards, last.groups], [config.shards, config.groups])) return undefined;
+    if (isSameMap(last, config)) return undefined;
     const changes = [...this.facts.openChanges.values()].map(({ change }) => change);
     const problems = changes.map((change) => findChangeProblem(last, change, config));
     const [change, problem] = [changes.at(-1), problems.at(-1)];
@@ -124,6 +131,9 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 }
+
+const isSameMap = (a: Config, b: Config): boolean =>
+  isDeepEqual([a.shards, a.groups], [b.shards, b.groups]);
 
 /** `g1 g1 …`, or `configuration 3: g1 g1 …`. */
 function describeMap(value: Plain): string {

@@ -162,6 +162,7 @@ describe('a directory with more clients than sessions', () => {
     const run = new HandWrittenShardRun().writeFirst();
     for (let i = 0; i < 21; i++) run.deliver(run.send('c1', 's1', 'RegisterClient', {}));
     const write = (controller: string, owners: string, answer: object): void => {
+      run.change(controller, { move: 0, to: `g${owners.charAt(0)}` });
       const operation = cas(null, JSON.stringify(createConfig(2, owners)), 'config/2');
       const arrived = run.deliver(run.request(controller, 's1', operation, `${controller} 1`));
       run.apply({ operation, session: { clientId: controller, sequenceNum: 1 } }, ['s1']);

@@ -1,19 +1,27 @@
 /** If the answers of a shard contradict each other, a step of a move is often to blame. */
-import type { EventOf, TraceEvent } from '#harness';
+import type { EventOf, Plain, TraceEvent } from '#harness';
 import type { Operation } from '#lab4';
 import { shardOf, type Shard } from '../../../../../labs/lab5-sharding/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
-import { cite } from '../../../../kit/values.ts';
+import { cite, formatMs } from '../../../../kit/values.ts';
 import { formatStep } from '../../story/labels.ts';
-import { parseStep } from '../../story/wire.ts';
+import { parseStep, parseStepReply, type StepRequest } from '../../story/wire.ts';
 
 /** More rows than this hide the answers themselves. */
 const MAX_STEPS = 3;
 
-type Arrival = { readonly shard: Shard; readonly evidence: Evidence };
+type Arrival = { readonly step: StepRequest; readonly evidence: Evidence };
+type Handover = {
+  readonly step: StepRequest;
+  readonly state: Plain;
+  readonly event: EventOf<'send'>;
+};
+
+const sizeOf = ({ state }: Handover): number => JSON.stringify(state).length;
 
 export class StepEvidence {
   readonly #arrivals: Arrival[] = [];
+  readonly #handovers: Handover[] = [];
   readonly #shards = new Map<number, Shard>();
   /** The shard of the call that ends now. */
   #shard: Shard | undefined;
@@ -21,7 +29,8 @@ export class StepEvidence {
   observe(event: TraceEvent): void {
     this.#shard = event.type === 'return' ? this.#shards.get(event.call) : undefined;
     if (event.type === 'deliver') this.#recordStep(event);
-    if (event.type === 'invoke' && event.method === 'call')
+    if (event.type === 'send') this.#recordHandover(event);
+    if (event.type === 'invoke' && (event.method === 'call' || event.method === 'ask'))
       this.#shards.set(event.call, shardOf((event.args[1] as Operation).key));
   }
 
@@ -29,15 +38,43 @@ export class StepEvidence {
     const step = parseStep(event.message);
     if (!step) return;
     const evidence = cite(event, () => `receives ${formatStep(step)} from ${event.from}`);
-    this.#arrivals.push({ shard: step.args.shard, evidence });
+    this.#arrivals.push({ step, evidence });
+  }
+
+  #recordHandover(event: EventOf<'send'>): void {
+    const { call, reply } = parseStepReply(event.message) ?? {};
+    if (!reply?.state) return;
+    const step = this.#arrivals.findLast((one) => one.step.call === call)?.step;
+    if (step) this.#handovers.push({ step, state: reply.state, event });
+  }
+
+  /** Finds a group that returned less state for a repeated freeze, which explains lost data. */
+  findShrunkenState(): { readonly text: string; readonly evidence: Evidence } | undefined {
+    const handovers = this.#handovers.filter(({ step }) => step.args.shard === this.#shard);
+    for (const later of handovers) {
+      const first = handovers.find(({ step }) => step.args.num === later.step.args.num) ?? later;
+      if (sizeOf(later) >= sizeOf(first)) continue;
+      const { step, event } = later;
+      const text =
+        `${event.node} answered a repeated ${formatStep(step)} with a smaller state than at ` +
+        `${formatMs(first.event.at)}. Does a frozen shard keep its data, even in a snapshot?`;
+      return { text, evidence: cite(event, `replies to ${formatStep(step)} with a smaller state`) };
+    }
+    return undefined;
   }
 
   /** Adds the last steps that have reached a group between the first event of a proof and now. */
   addTo(events: readonly Evidence[]): readonly Evidence[] {
     const since = Math.min(...events.map(({ at }) => at));
-    const steps = this.#arrivals
-      .filter(({ shard, evidence }) => shard === this.#shard && evidence.at >= since)
-      .slice(-MAX_STEPS);
+    const all = this.#arrivals.filter(
+      ({ step, evidence }) => step.args.shard === this.#shard && evidence.at >= since,
+    );
+    // Only an install replaces data, so other duplicates must not crowd out the newest one.
+    const install = all
+      .filter(({ step }) => step.method === 'InstallShard')
+      .toSorted((a, b) => a.step.args.num - b.step.args.num)
+      .at(-1);
+    const steps = all.filter((one, i) => one === install || i >= all.length - MAX_STEPS);
     return [...events, ...steps.map(({ evidence }) => evidence)].toSorted((a, b) => a.at - b.at);
   }
 }

@@ -73,9 +73,28 @@ describe('handed-over-until-installed', () => {
     );
     // The reply to the install was lost with the server that should have sent it.
     const run = startMove().takeStep('g1', 'FreezeShard', 0, 2);
+    run.sendStep('g2', 'InstallShard', 0, 2);
     run.write(createConfig(3, '31122233')).takeStep('g2', 'FreezeShard', 0, 3);
     expect(repeatFreeze(run, { ...OK, state: null })).toEqual([]);
   });
+});
+
+test('freezes-what-arrived accepts a shard that the group has fetched itself', () => {
+  const freezeTwice = (firstSender: string): readonly string[] => {
+    const run = startMove().write(createConfig(3, '31122233'));
+    run.answerStep(run.sendStep('g1', 'FreezeShard', 0, 2, firstSender), { ...OK, state: {} });
+    return run.takeStep('g2', 'FreezeShard', 0, 3).brokenRules;
+  };
+  expect(freezeTwice('k1')).toEqual(['freezes-what-arrived']);
+  expect(freezeTwice('g2')).toEqual([]);
+});
+
+test('deletes-in-time applies only if nothing fails', () => {
+  const install = () =>
+    startMove().takeStep('g1', 'FreezeShard', 0, 2).takeStep('g2', 'InstallShard', 0, 2).at(1900);
+  expect(install().at(2100).brokenRules).toEqual(['deletes-in-time']);
+  expect(install().takeStep('g1', 'DeleteShard', 0, 2).at(2100).brokenRules).toEqual([]);
+  expect(install().crash('k1').start('k1').at(5000).brokenRules).toEqual([]);
 });
 
 describe('installed-before-deleted', () => {

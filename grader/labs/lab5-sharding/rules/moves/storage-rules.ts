@@ -7,6 +7,7 @@ import {
   type MoveArgs,
   type Shard,
 } from '../../../../../labs/lab5-sharding/types.ts';
+import { isChecked } from '../../../../kit/monitor.ts';
 import { cite } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { formatStep } from '../../story/labels.ts';
@@ -19,6 +20,7 @@ type Context = RuleContext<typeof RULES>;
 export const storageRules = {
   rules: RULES,
   watch(context: Context, facts: RunFacts): RunWatcher {
+    if (!isChecked(context, 'keeps-nothing')) return {};
     const rule = new StorageRule(context, facts);
     return {
       onStepAnswered: (answered) => rule.recordStep(answered),
@@ -32,7 +34,7 @@ export const storageRules = {
   },
 };
 
-const MAX_DELETE_TIME: Millis = 2000;
+export const MAX_DELETE_TIME: Millis = 2000;
 
 class StorageRule extends RulesWithFacts<Context, RunFacts> {
   /** Texts that no clerk was told: sessions, which may be kept, do not hold them. */
@@ -92,6 +94,8 @@ class StorageRule extends RulesWithFacts<Context, RunFacts> {
     if (group === undefined || !snapshot) return;
     const saved = JSON.stringify(snapshot.data);
     for (const [text, shard] of this.#texts) {
+      // A shard that comes back can be in a snapshot before its install has been confirmed.
+      if (this.facts.map.newest.shards[shard] === group) continue;
       const deletedAt = this.#deleted.get(`${group} ${shard}`) ?? Infinity;
       if (snapshot.lastIncludedIndex < deletedAt || !saved.includes(text)) continue;
       const said =

@@ -4,17 +4,16 @@ import { formatOperation, parseClientRequest } from '#kit/lab4';
 import type { Operation, Outcome } from '#lab4';
 import {
   shardOf,
-  SHARDS,
   type Change,
   type Shard,
   type TransactionOperation,
 } from '../../../../../labs/lab5-sharding/types.ts';
 import { isChecked } from '../../../../kit/monitor.ts';
-import { expectProgress } from '../../../../kit/quiet-period.ts';
+import { expectProgress, type ProgressRequirement } from '../../../../kit/quiet-period.ts';
 import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { formatChange, formatTransaction } from '../../story/labels.ts';
-import type { ConfigWrite, ShardMove } from '../../story/map-tracker.ts';
+import { ALL_SHARDS, type ConfigWrite, type ShardMove } from '../../story/map-tracker.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
 import { Obstacles } from '../transactions/obstacles.ts';
@@ -55,8 +54,9 @@ export const progressRules = {
   },
 };
 
-const ALL_SHARDS: readonly Shard[] = Array.from({ length: SHARDS }, (_, shard) => shard);
 const MAX_TIME: Millis = 6000;
+/** Each request may first time out at an isolated server, so only a stuck program should fail. */
+const MAX_MAJORITY_TIME: Millis = 30_000;
 /** A clerk may look at the map every 50 ms; some requests may be lost. */
 const MAX_READS_PER_SECOND = 30;
 
@@ -78,6 +78,22 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     super(context, facts);
     this.quiet = new ShardQuiet(facts);
     this.stalls = new Stalls(facts);
+  }
+
+  #expectProgress(quiet: ShardQuiet, requirement: Omit<ProgressRequirement, 'timeout'>): void {
+    const report = (now: Millis): void => {
+      const waited = now - Math.max(requirement.since, quiet.since ?? now);
+      if (quiet.minority.isEmpty || Math.round(waited) >= MAX_MAJORITY_TIME)
+        requirement.report(now);
+      else this.#expectProgress(quiet, requirement);
+    };
+    expectProgress(this.context, quiet, { ...requirement, timeout: MAX_TIME, report });
+  }
+
+  #describeLimit(network: string): string {
+    return this.quiet.minority.isEmpty
+      ? `The limit on a ${network} network is ${formatMs(MAX_TIME)}.`
+      : `With a majority of each group connected, the limit is ${formatMs(MAX_MAJORITY_TIME)}.`;
   }
 
   #reportStall(rule: (typeof RULES)[number], { node, text, events }: Stall): void {
@@ -132,8 +148,8 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     const report = (now: Millis): void => {
       this.#reportOverlap();
       const waits =
-        `${node} has not finished ${asked} after ${formatMs(now - at)}. The limit on a calm ` +
-        `network is ${formatMs(MAX_TIME)}.`;
+        `${node} has not finished ${asked} after ${formatMs(now - at)}. ` +
+        this.#describeLimit('calm');
       const called = cite(event, `starts ${asked}`);
       const move = this.#findOpenMove(shards);
       const stuck = move && this.stalls.describeMove(move);
@@ -152,10 +168,9 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       ];
       this.#reportStall(rule, { node, text: stuck ? `${waits} ${stuck.text}` : waits, events });
     };
-    expectProgress(this.context, rule === 'changes-succeed' ? this.quietForChanges : this.quiet, {
+    this.#expectProgress(rule === 'changes-succeed' ? this.quietForChanges : this.quiet, {
       node: this.facts.world.node(node),
       since: at,
-      timeout: MAX_TIME,
       isPending: () => this.#open.has(call) || this.#others.has(call),
       report,
     });
@@ -209,14 +224,13 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       this.#reportStall('shards-arrive', {
         node,
         text:
-          `${text} Configuration ${num} was written ${formatMs(now - at)} ago. The limit on a ` +
-          `fault-free network is ${formatMs(MAX_TIME)}.`,
+          `${text} Configuration ${num} was written ${formatMs(now - at)} ago. ` +
+          this.#describeLimit('fault-free'),
         events: [cite(event, `holds configuration ${num}`), ...events],
       });
     };
-    expectProgress(this.context, this.quiet, {
+    this.#expectProgress(this.quiet, {
       since: at,
-      timeout: MAX_TIME,
       isPending: () => findLate() !== undefined,
       report,
     });

@@ -83,7 +83,7 @@ describe('keeps-sessions', () => {
   }
 
   test('a session that is forgotten among 20 is reported, and not among 21', () => {
-    expect(expireAfter(20)).toEqual(['keeps-sessions']);
+    expect(expireAfter(20)).toEqual(['keeps-sessions', 'keeps-recent-sessions']);
     expect(expireAfter(21)).toEqual([]);
   });
 
@@ -139,7 +139,10 @@ describe('keeps-nothing', () => {
     run.write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);
     run.takeStep('g2', 'InstallShard', 0, 2);
     expect(saveAfterDelete(run.wait(1900), { a: 'v1.' })).toEqual([]);
-    expect(saveAfterDelete(run.wait(200), { a: 'v1.' })).toEqual(['keeps-nothing']);
+    expect(saveAfterDelete(run.wait(200), { a: 'v1.' })).toEqual([
+      'keeps-nothing',
+      'deletes-in-time',
+    ]);
   });
 
   test('numbers may stay, and so may the answers that clerks were given', () => {

@@ -26,7 +26,7 @@ export const sessionRules = {
 };
 
 /** Of so many sessions, a shard forgets none. */
-const MIN_KEPT_SESSIONS = 20;
+export const MIN_KEPT_SESSIONS = 20;
 
 type Registration = { readonly call: number; readonly proof: Evidence };
 
@@ -85,7 +85,7 @@ class SessionRule extends RulesWithFacts<Context, RunFacts> {
 }
 
 /** The shard that a client wants to register with. */
-function parseRegistration(message: Plain): Shard | undefined {
+export function parseRegistration(message: Plain): Shard | undefined {
   const one = message as RpcMessage | null;
   if (one?.kind !== 'rpc' || one.method !== 'RegisterClient' || !isFields(one.args))
     return undefined;

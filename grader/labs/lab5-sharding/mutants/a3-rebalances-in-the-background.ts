@@ -1,0 +1,28 @@
+import { defineMutant } from '#kit/mutant';
+import { startWith } from '../../../../labs/lab5-sharding/node.ts';
+import { balanced } from '../../../../solutions/lab5-sharding/balance.ts';
+import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
+import { parts } from '../../../../solutions/lab5-sharding/index.ts';
+
+export const declaration = defineMutant({
+  mistake: 'A controller rebalances the map every second, which undoes earlier moves.',
+  killers: ['5b-old-map'],
+  rule: 'changes-on-request',
+});
+
+async function rebalance(configs: Configs): Promise<void> {
+  const { num, shards, groups } = await configs.read();
+  const even = num === 0 ? shards : balanced(shards, Object.keys(groups));
+  if (even.join() !== shards.join()) await configs.create({ num: num + 1, groups, shards: even });
+}
+
+export const start = startWith({
+  ...parts,
+  createController(env, directory) {
+    const configs = new Configs(env, directory);
+    env.spawn('rebalance', async () => {
+      for (; ; await env.sleep(1000)) await rebalance(configs);
+    });
+    return parts.createController(env, directory);
+  },
+});

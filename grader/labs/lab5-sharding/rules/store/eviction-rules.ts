@@ -1,0 +1,80 @@
+/** Checks which sessions a shard evicts. `keeps-sessions` only covers its first 20 clients. */
+import type { EventOf, Millis, RpcMessage } from '#harness';
+import { formatOperation, parseClientRequest } from '#kit/lab4';
+import type { Operation } from '#lab4';
+import { shardOf, type Shard } from '../../../../../labs/lab5-sharding/types.ts';
+import { RulesWithFacts } from '../../../../kit/rules.ts';
+import { cite, isFields } from '../../../../kit/values.ts';
+import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
+import type { RuleContext } from '../rule-texts.ts';
+import { MIN_KEPT_SESSIONS, parseRegistration } from './session-rules.ts';
+
+const RULES = ['keeps-recent-sessions'] as const;
+type Context = RuleContext<typeof RULES>;
+
+export const evictionRules = {
+  rules: RULES,
+  watch(context: Context, facts: RunFacts): RunWatcher {
+    const rule = new EvictionRule(context, facts);
+    return {
+      onEvent(event) {
+        if (event.type === 'deliver') rule.recordRequest(event);
+        if (event.type === 'send') rule.checkReply(event);
+      },
+    };
+  },
+};
+
+/** A request that opens or uses a session. It can take effect until it has a definite reply. */
+type SessionUse = {
+  readonly shard: Shard;
+  readonly received: EventOf<'deliver'>;
+  /** Undefined for a registration. */
+  readonly operation: Operation | undefined;
+  clientId: string | undefined;
+  endedAt: Millis;
+};
+
+class EvictionRule extends RulesWithFacts<Context, RunFacts> {
+  /** By delivery. */
+  readonly #uses = new Map<number, SessionUse>();
+
+  recordRequest(received: EventOf<'deliver'>): void {
+    const { node, message, delivery } = received;
+    if (this.facts.groupOf(node) === undefined) return;
+    const { session, operation } = parseClientRequest(message)?.args ?? {};
+    const shard = session && operation ? shardOf(operation.key) : parseRegistration(message);
+    if (shard === undefined) return;
+    const clientId = session?.clientId;
+    this.#uses.set(delivery, { shard, received, operation, clientId, endedAt: Infinity });
+  }
+
+  checkReply(event: EventOf<'send'>): void {
+    const message = event.message as RpcMessage | null;
+    if (message?.kind !== 'rpc-reply' || !isFields(message.reply)) return;
+    const use = this.#uses.get(message.delivery);
+    const { status, clientId } = message.reply;
+    if (!use || status === 'unknown') return;
+    use.endedAt = event.at;
+    if (typeof clientId === 'string') use.clientId ??= clientId;
+    if (status === 'session-expired') this.#checkEviction(use, event);
+  }
+
+  /** Counts from the registration, so a shard may evict by age or by least recent use. */
+  #checkEviction({ shard, clientId, operation }: SessionUse, event: EventOf<'send'>): void {
+    const uses = [...this.#uses.values()].filter((one) => one.shard === shard);
+    const registered = uses.find((one) => one.clientId === clientId && !one.operation)?.received;
+    if (!registered || !operation) return;
+    const later = uses.filter((one) => one.clientId !== clientId && one.endedAt >= registered.at);
+    const { size } = new Set(later.map((one) => one.clientId ?? one));
+    if (size >= MIN_KEPT_SESSIONS) return;
+    const text =
+      `${event.node} replied session-expired to client ${clientId}, but shard ${shard} has used ` +
+      `at most ${size} other sessions since that client registered. It must keep the last ` +
+      `${MIN_KEPT_SESSIONS}.`;
+    this.report('keeps-recent-sessions', event.node, text, [
+      cite(registered, `receives the registration of client ${clientId}`),
+      cite(event, `replies session-expired to ${formatOperation(operation)}`),
+    ]);
+  }
+}

@@ -1,0 +1,196 @@
+/** Ends a Lab 5 scenario, asking only for what its step requires. Rules judge all the answers. */
+import type { Millis, NodeId } from '#harness';
+import {
+  askUntilAnswered,
+  deliverLateRequests,
+  endFaults,
+  putUntilAnswered,
+  varyOperation,
+  varyRecovery,
+  waitForCatchUp,
+} from '#kit/lab4';
+import type { Key } from '#lab4';
+import { shardOf, type GroupId, type Shard } from '../../../../labs/lab5-sharding/types.ts';
+import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
+import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
+import { ALL_SHARDS } from './map-tracker.ts';
+import { deliverLateSteps, varyLastMove } from './setup.ts';
+import type { ShardStory } from './shard-story.ts';
+import { replaceKeys } from './transactions.ts';
+
+/** The progress rules end a stuck run sooner, even with a bare majority. */
+const MAX_WAIT: Millis = 60_000;
+/** `clerk-recovers` ends the run after fewer failed calls. */
+const MAX_CALLS = 6;
+
+const createKey = (shard: Shard): Key => `${'abcdefgh'.charAt(shard)}-final`;
+
+export const runFinalCheck = (story: ShardStory, scenario: Scenario): Promise<void> =>
+  new FinalCheck(story, scenario).run();
+
+async function callUntilAnswered(call: () => Promise<{ status: string }>): Promise<boolean> {
+  for (let i = 0; i < MAX_CALLS; i++) if ((await call()).status === 'ok') return true;
+  return false;
+}
+
+class FinalCheck {
+  readonly #story: ShardStory;
+  readonly #scenario: Scenario;
+  readonly #step: string;
+  #minority: readonly NodeId[] = [];
+
+  constructor(story: ShardStory, scenario: Scenario) {
+    this.#story = story;
+    this.#scenario = scenario;
+    this.#step = lastStepOf(scenario);
+  }
+
+  async run(): Promise<void> {
+    const story = this.#story;
+    const hasStore = this.#step >= 'B1' && story.serverIds.length > 0;
+    if (hasStore && this.#listClients().length === 0)
+      story.startClients(['reader'], story.hasTransactions ? 1 : 0);
+    const majority =
+      hasStore && endsWithBareMajority(story, this.#scenario)
+        ? keepBareMajority(story, Object.values(story.serversOf(story.groupIds)))
+        : undefined;
+    this.#minority = majority?.minority ?? [];
+    await endFaults(story);
+    await this.#waitForMigrations();
+    const witnessed = new Set(story.witnessed);
+    if (hasStore) await this.#checkStore();
+    else if (this.#step >= 'A3') await this.#moveShard(0);
+    majority?.end();
+    if (hasStore) await this.#compareReplicas();
+    // A scenario must reach its witnesses (coverage conditions) by itself.
+    for (const name of story.witnessed) if (!witnessed.has(name)) story.witnessed.delete(name);
+  }
+
+  // ---- Migrations ----
+
+  async #waitForMigrations(): Promise<void> {
+    const story = this.#story;
+    const shards = this.#step >= 'B3' && story.serverIds.length > 0 ? ALL_SHARDS : [];
+    const hasArrived = (shard: Shard): boolean => !story.map.findOpenMove(shard);
+    await story.until(() => !story.isChanging && shards.every(hasArrived), MAX_WAIT);
+  }
+
+  /** Has each controller move a shard to the next group. */
+  async #moveShard(shard: Shard): Promise<void> {
+    const story = this.#story;
+    for (const controller of story.controllerIds.filter((id) => story.isUp(id))) {
+      const { shards, groups } = story.map.newest;
+      const ids = Object.keys(groups);
+      const next = ids[(ids.indexOf(shards[shard] ?? '') + 1) % ids.length];
+      if (next === undefined) return;
+      await story.move(shard, next, controller);
+      await this.#waitForMigrations();
+    }
+  }
+
+  /** Before step B3, a shard has an owner only if the scenario has installed it. */
+  #findOwner(shard: Shard): GroupId | undefined {
+    const { map, scriptedOwners } = this.#story;
+    const move = map.lastMoveOf(shard);
+    if (!move) return scriptedOwners.get(shard);
+    return this.#step >= 'B3' || map.isDone('InstallShard', move) ? move.to : undefined;
+  }
+
+  /** The reachable servers of a key's owner. The leader has applied the most, so it comes first. */
+  #listServers(key: Key): readonly NodeId[] {
+    const story = this.#story;
+    const owner = this.#findOwner(shardOf(key)) ?? '';
+    return (story.serversOf([owner])[owner] ?? [])
+      .filter((id) => story.isUp(id) && !this.#minority.includes(id))
+      .toSorted((a, b) => story.lastApplied(b) - story.lastApplied(a));
+  }
+
+  // ---- The store ----
+
+  async #checkStore(): Promise<void> {
+    const story = this.#story;
+    const isServed = (key: Key): boolean => this.#listServers(key).length > 0;
+    const used = new Set(story.usedKeys.map(shardOf));
+    const unused = ALL_SHARDS.filter((shard) => !used.has(shard));
+    const keys = [...story.usedKeys, ...unused.map(createKey)].filter(isServed);
+    const [first] = keys;
+    if (first === undefined) return;
+    await this.#varySetup(first);
+    // A read gives up without a violation only if the scenario has left a permanent fault.
+    for (const key of keys) if (!(await this.#read(key))) return;
+    const newKey = createKey(shardOf(first));
+    if (!story.hasTransactions)
+      await putUntilAnswered(story, () => this.#listServers(newKey), newKey);
+    const written = new Set([newKey]);
+    if (this.#step >= 'B2' && story.map.newest.num > 0)
+      for (const [i, { client, clerk, key }] of this.#listCalls(newKey).entries()) {
+        const ownKey = createKey(shardOf(key));
+        if (!isServed(ownKey)) continue;
+        written.add(ownKey);
+        await callUntilAnswered(() =>
+          story.hasTransactions && this.#step >= 'D1'
+            ? replaceKeys(story, client, [ownKey], [null], { clerk })
+            : story.call(client, varyOperation(story, ownKey, null, i), { clerk }),
+        );
+      }
+    for (const key of written) await this.#read(key);
+    // The scenario's own traffic may still be running.
+    await story.waitForCalls();
+    await this.#waitForMigrations();
+  }
+
+  /** On some seeds, restarts the owner of a key, repeats old requests, or moves the key's shard. */
+  async #varySetup(key: Key): Promise<void> {
+    const story = this.#story;
+    const isBareMajority = this.#minority.length > 0;
+    const listServers = (): readonly NodeId[] => this.#listServers(key);
+    // A restart could rescue a stuck server. Transaction scenarios restart groups themselves.
+    if (!isBareMajority && !story.hasTransactions) {
+      const group = { servers: listServers(), key: createKey(shardOf(key)), hasSnapshots: true };
+      await varyRecovery(story, group);
+    }
+    await deliverLateSteps(story, key, listServers);
+    await deliverLateRequests(story);
+    const canMove = this.#step >= (story.hasTransactions ? 'D4' : 'B3');
+    if (canMove && (isBareMajority || varyLastMove(story))) await this.#moveShard(shardOf(key));
+  }
+
+  /**
+   * Reads without a session, so that a lost session can't hide lost data. With transactions, the
+   * read needs a clerk, because only a clerk can release an abandoned lock.
+   */
+  #read(key: Key): Promise<boolean> {
+    const story = this.#story;
+    const [client = ''] = this.#listClients();
+    if (story.hasTransactions) return callUntilAnswered(() => story.get(client, { key }));
+    return askUntilAnswered(
+      story,
+      () => this.#listServers(key),
+      () => ({ op: 'get', key }),
+    );
+  }
+
+  #listClients(): readonly NodeId[] {
+    return this.#story.clientIds.filter((id) => this.#story.isUp(id) && this.#story.hasClerk(id));
+  }
+
+  /** Picks a clerk and a key for each client, preferring a call that has failed. */
+  #listCalls(newKey: Key): readonly { client: NodeId; clerk: number; key: Key }[] {
+    const story = this.#story;
+    // Before step B4, a new session could get the same ID as one from a different group.
+    const fresh = this.#step >= 'B4' ? { clerk: 0, key: newKey } : undefined;
+    return this.#listClients().flatMap((client) => {
+      const call = story.listFailedCalls(client)[0] ?? story.lastCalls.get(client) ?? fresh;
+      return call ? [{ client, ...call }] : [];
+    });
+  }
+
+  async #compareReplicas(): Promise<void> {
+    const story = this.#story;
+    const groups = Object.values(story.serversOf(story.groupIds));
+    // Single servers have no replicas to compare, but step B1 checks that `peek` works.
+    if (this.#step > 'B1' && groups.every(({ length }) => length === 1)) return;
+    for (const servers of groups) await waitForCatchUp(story, servers);
+    await story.compareCopies();
+  }
+}

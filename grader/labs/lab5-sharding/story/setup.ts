@@ -1,0 +1,83 @@
+/** Varies by seed what scenarios leave open. Seed 1 always gets the plainest setup. */
+import type { Intervention, NodeId } from '#harness';
+import { askUntilAnswered, keepLateRequests } from '#kit/lab4';
+import type { Key } from '#lab4';
+import { shardOf, type GroupId, type Shard } from '../../../../labs/lab5-sharding/types.ts';
+import { hasFinalCheck, lastStepOf, type Scenario } from '../../../kit/scenario.ts';
+import { fillLog } from './fill-log.ts';
+import { formatStep } from './labels.ts';
+import type { ShardStory } from './shard-story.ts';
+import { parseStep } from './wire.ts';
+
+/**
+ * The `servers` option of `startCluster`, for a scenario that doesn't depend on server IDs. Groups
+ * of three cost much more to simulate, so a story gets them on one seed in eight.
+ */
+export const varyGroupSize = (story: ShardStory, shape: Scenario['shape'] = 'story'): number =>
+  story.vary('servers per group', shape === 'swarm' ? [1, 1, 1, 1, 3] : [1, 1, 1, 1, 3, 1, 1, 1]);
+
+/** On half of the seeds, makes a group that is about to crash save a snapshot with `fillLog`. */
+export async function varySnapshot(
+  story: ShardStory,
+  client: NodeId,
+  group: GroupId,
+): Promise<void> {
+  if (story.vary('snapshot', [false, true])) await fillLog(story, client, group);
+}
+
+/** Whether the final check migrates a shard before it reads. */
+export const varyLastMove = (story: ShardStory): boolean =>
+  story.vary('last move', [false, false, true, false]);
+
+type LateStep = { readonly shard: Shard; readonly copy: Intervention };
+const lateSteps = new WeakMap<ShardStory, Map<string, LateStep>>();
+/** How many copies are delivered: the latest for one shard, and a random sample of all. */
+const LATEST_STEPS = 6;
+const RANDOM_STEPS = 3;
+
+/** On some seeds, holds copies of the requests whose duplicates the scenario's step must ignore. */
+export function keepLateDuplicates(story: ShardStory, scenario: Scenario): void {
+  // Randomized scenarios hold their own copies, and a message can be intercepted only once.
+  if (!hasFinalCheck(scenario) || scenario.shape === 'swarm') return;
+  if (lastStepOf(scenario) >= 'B4') keepLateRequests(story);
+  if (lastStepOf(scenario) >= 'C1') keepLateSteps(story);
+}
+
+function keepLateSteps(story: ShardStory): void {
+  const held = new Map<string, LateStep>();
+  lateSteps.set(story, held);
+  let isEnabled: boolean | undefined;
+  story.on('send', ({ node, to, number, message, forged }) => {
+    isEnabled ??= story.vary('late steps', [false, true, true, false]);
+    const step = isEnabled && !forged && parseStep(message);
+    if (!step || !lateSteps.has(story)) return;
+    const id = `${formatStep(step)} to ${to}`;
+    // Holding a copy restarts the deadlines for progress, so don't copy every retry.
+    if (held.get(id)?.copy.count) return;
+    // This bypasses the nemesis, which would release the copy when the faults end.
+    const copy = story.world.intervene({ kind: 'hold', copy: true }, { from: node, to, number });
+    held.set(id, { shard: step.args.shard, copy });
+  });
+}
+
+/**
+ * Delivers duplicates of earlier freezes, installs and deletes in random order, mostly for the
+ * shard of `key`. It may first remove that key, which a repeated install must not bring back.
+ */
+export async function deliverLateSteps(
+  story: ShardStory,
+  key: Key,
+  listServers: () => readonly NodeId[],
+): Promise<void> {
+  const { dice } = story;
+  const held = [...(lateSteps.get(story)?.values() ?? [])];
+  lateSteps.delete(story);
+  if (held.length === 0) return;
+  // Removing the key on every seed would hide a duplicate that empties the shard.
+  if (!story.hasTransactions && story.vary('removed key', [false, true]))
+    await askUntilAnswered(story, listServers, () => ({ op: 'put', key, value: null }));
+  const latest = held.filter(({ shard }) => shard === shardOf(key)).slice(-LATEST_STEPS);
+  const sample = dice.shuffled(held).slice(0, RANDOM_STEPS);
+  for (const { copy } of dice.shuffled([...latest, ...sample])) copy.release();
+  await story.waitForRequests(15);
+}
