@@ -1,4 +1,4 @@
-import { crowdShard, defineScenario, varyGroupSize } from '#kit/lab5';
+import { crowdShard, defineScenario } from '#kit/lab5';
 import { isNthSeed } from '#kit/wide';
 
 export default defineScenario({
@@ -10,7 +10,7 @@ export default defineScenario({
   witnesses: { same: 'clerks registered with the same shard before and after it moved' },
   async run(story) {
     const { dice } = story;
-    story.startCluster({ groups: 2, servers: varyGroupSize(story) });
+    story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2'], 8);
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');

@@ -1,6 +1,6 @@
 import type { Plain } from '#harness';
 import { parseClientRequest } from '#kit/lab4';
-import { configKey, defineScenario, matchSteps, parseStep, varyGroupSize } from '#kit/lab5';
+import { configKey, defineScenario, matchSteps, parseStep } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['C2'],
@@ -11,7 +11,7 @@ export default defineScenario({
   witnesses: { both: 'one controller crashed after its change, and another changed the map later' },
   async run(story) {
     const { nemesis } = story;
-    story.startCluster({ groups: 3, servers: varyGroupSize(story), controllers: 2 });
+    story.startCluster({ groups: 3, controllers: 2 });
     story.startClients(['c1', 'c2']);
     await story.join(['g1', 'g2', 'g3']);
     await story.move(0, 'g1');

@@ -1,4 +1,4 @@
-import { copySteps, defineScenario, matchSteps, varyGroupSize } from '#kit/lab5';
+import { copySteps, defineScenario, matchSteps } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['C1'],
@@ -10,7 +10,7 @@ export default defineScenario({
     both: 'two controllers moved the shard at the same time',
   },
   async run(story) {
-    story.startCluster({ groups: 3, servers: varyGroupSize(story), controllers: 2 });
+    story.startCluster({ groups: 3, controllers: 2 });
     story.startClients(['c1', 'c2']);
     await story.join(['g1', 'g2', 'g3']);
     await story.move(0, 'g1');

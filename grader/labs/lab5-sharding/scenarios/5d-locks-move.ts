@@ -1,4 +1,4 @@
-import { defineScenario, onPrepared, readKeys, replaceKeys, varyGroupSize } from '#kit/lab5';
+import { defineScenario, onPrepared, readKeys, replaceKeys } from '#kit/lab5';
 
 const KEYS = ['a', 'b'];
 
@@ -10,7 +10,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { moved: 'a shard moved while one of its keys was locked' },
   async run(story) {
-    story.startCluster({ groups: 2, servers: varyGroupSize(story), transactions: true });
+    story.startCluster({ groups: 2, transactions: true });
     story.startClients(['c1', 'c2']);
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');

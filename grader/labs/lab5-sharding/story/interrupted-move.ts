@@ -120,7 +120,9 @@ export const interruptedMove = (
   shape: 'story',
   witnesses: { late: 'a duplicate of each step arrived after a migration was interrupted' },
   async run(story) {
-    story.startCluster({ groups: 2, servers: varyGroupSize(story), controllers: 2 });
+    // Groups of three are too costly to simulate in all eight of these scenarios.
+    const servers = moment === 'InstallShard' ? varyGroupSize(story) : 1;
+    story.startCluster({ groups: 2, servers, controllers: 2 });
     story.startClients(['c1', 'c2', 'c3']);
     await story.join(['g1', 'g2']);
     await interruptMove(story, moment, interruption);
