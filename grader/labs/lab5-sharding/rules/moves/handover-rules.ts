@@ -57,7 +57,8 @@ function watchDeletes(context: Context, { map, world }: RunFacts): RunWatcher {
     const sent = lastDeletes.get(identifyMove(args));
     const text =
       `${to} installed shard ${args.shard} for configuration ${args.num}, but ${oldOwner} did ` +
-      `not confirm a delete within ${formatMs(MAX_DELETE_TIME)}, although nothing failed. ` +
+      `not confirm a delete within ${formatMs(MAX_DELETE_TIME)}, although no fault occurred ` +
+      'during this migration. ' +
       (sent
         ? `The last DeleteShard was sent to ${sent.to} at ${formatMs(sent.at)}.`
         : 'No node has sent DeleteShard.');

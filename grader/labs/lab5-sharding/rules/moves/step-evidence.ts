@@ -48,19 +48,34 @@ export class StepEvidence {
     if (step) this.#handovers.push({ step, state: reply.state, event });
   }
 
-  /** Finds a group that returned less state for a repeated freeze, which explains lost data. */
-  findShrunkenState(): { readonly text: string; readonly evidence: Evidence } | undefined {
+  /** Finds a reply to a freeze that may explain why the shard has lost data. */
+  findSuspectHandover(): { readonly text: string; readonly evidence: Evidence } | undefined {
     const handovers = this.#handovers.filter(({ step }) => step.args.shard === this.#shard);
-    for (const later of handovers) {
-      const first = handovers.find(({ step }) => step.args.num === later.step.args.num) ?? later;
-      if (sizeOf(later) >= sizeOf(first)) continue;
-      const { step, event } = later;
-      const text =
-        `${event.node} answered a repeated ${formatStep(step)} with a smaller state than at ` +
-        `${formatMs(first.event.at)}. Does a frozen shard keep its data, even in a snapshot?`;
-      return { text, evidence: cite(event, `replies to ${formatStep(step)} with a smaller state`) };
+    for (const [i, handover] of handovers.entries()) {
+      const text = this.#describeProblem(handover, handovers.slice(0, i));
+      const row = `hands over a state for ${formatStep(handover.step)}`;
+      if (text) return { text, evidence: cite(handover.event, row) };
     }
     return undefined;
+  }
+
+  #describeProblem(handover: Handover, earlier: readonly Handover[]): string | undefined {
+    const { step, event } = handover;
+    const first = earlier.find((one) => one.step.args.num === step.args.num);
+    if (first && sizeOf(handover) < sizeOf(first))
+      return (
+        `${event.node} answered a repeated ${formatStep(step)} with a smaller state than at ` +
+        `${formatMs(first.event.at)}. Does a frozen shard keep its data, even in a snapshot?`
+      );
+    const previous = earlier.findLast((one) => one.step.args.num < step.args.num);
+    if (!previous) return undefined;
+    const install = formatStep({ ...previous.step, method: 'InstallShard' });
+    const arrival = this.#arrivals.find((one) => formatStep(one.step) === install);
+    if (arrival && arrival.evidence.at <= event.at) return undefined;
+    return (
+      `${event.node} answered ${formatStep(step)} with a state before ${install} had arrived. ` +
+      'What does your group reply to a freeze while it is still waiting for the shard?'
+    );
   }
 
   /** Adds the last steps that have reached a group between the first event of a proof and now. */

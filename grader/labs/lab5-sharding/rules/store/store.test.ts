@@ -37,6 +37,14 @@ describe('the rules of Lab 4, over several groups', () => {
     expect(run.brokenRules).toEqual(['no-lost-update']);
   });
 
+  test('lost data is blamed on a group that handed over the shard before its install', () => {
+    const run = complete(start(), 'c1', 'g1', append('v1.', 'a'), null, 'x 1');
+    run.write(createConfig(2, '21122233')).write(createConfig(3, '31122233'));
+    run.answerStep(run.sendStep('g1', 'FreezeShard', 0, 2, 'g2'), { ...OK, state: {} });
+    complete(run.moveShard(0, 3, 'g2', 'g3'), 'c2', 'g3', get('a'), null, 'y 1');
+    expect(run.violations).toMatchObject([{ rule: 'fresh-answers', node: 'g2' }]);
+  });
+
   test('the steps of this shard between two answers that contradict each other are named', () => {
     const run = complete(start(), 'c1', 'g1', append('v1.', 'a'), null, 'x 1');
     run.write(createConfig(2, '21122233')).moveShard(0, 2, 'g1', 'g2');

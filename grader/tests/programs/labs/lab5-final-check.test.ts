@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import type { ShardStory } from '#kit/lab5';
+import { solutionEntry } from '../../../engine/paths.ts';
+import { runOnce } from '../../../engine/run/run.ts';
+import { completeOwnTest } from '../../../kit/own-test.ts';
+import { findLab, loadKit, loadProgram } from '../../../labs/run-scenario.ts';
+
+const lab = findLab('lab5');
+const kit = await loadKit(lab.id);
+const program = await loadProgram(solutionEntry(lab), lab, 'D');
+
+const ENDINGS: Record<string, (story: ShardStory) => Promise<unknown>> = {
+  'no nodes': async () => {},
+  'no map': async (story) => story.startCluster({ groups: 1 }),
+  'no directory': (story) => {
+    story.startCluster({ groups: 1, controllers: 0 });
+    return story.install(0, 'g1');
+  },
+  'no clients': (story) => {
+    story.startCluster({ groups: 2, transactions: true });
+    return story.join(['g1', 'g2']);
+  },
+  'crashed nodes and pending calls': async (story) => {
+    story.startCluster({ groups: 2, servers: 3 });
+    story.startClients(['c1', 'c2']);
+    await story.join(['g1']);
+    await story.settle('c1');
+    void Promise.all([story.join(['g2']), story.put('c1'), story.put('c2')]);
+    await story.sleep(20);
+    story.crash('s1', 'k1', 'c1', 'g1a');
+  },
+};
+
+test.each(Object.entries(ENDINGS))('a custom scenario may end with %s', async (title, run) => {
+  const scenario = completeOwnTest({ title, run, finalCheck: true, variesSetup: true }, lab);
+  for (const seed of ['custom/2', 'custom/3']) {
+    const { verdict, violation, error, warnings } = await runOnce({ kit, scenario, program, seed });
+    expect({ verdict, violation, error, warnings }).toEqual({ verdict: 'pass' });
+  }
+});
