@@ -21,6 +21,8 @@ export const survivesRestart = (step: string): boolean =>
 
 /** What the final check does to a cluster that has recovered, before checking it again. */
 export function varyLastDisturbance(story: RaftStory, scenario: Scenario): LastDisturbance {
+  // Randomized scenarios have their own restarts and late copies, which these would displace.
+  if (scenario.shape === 'swarm') return 'none';
   const step = lastStepOf(scenario);
   const pick = story.vary<LastDisturbance>('last disturbance', [
     'none',
@@ -29,8 +31,7 @@ export function varyLastDisturbance(story: RaftStory, scenario: Scenario): LastD
     'restart',
   ]);
   if (pick !== 'restart') return step < 'A3' ? 'none' : pick;
-  // Randomized scenarios have enough restarts of their own.
-  if (!survivesRestart(step) || scenario.shape === 'swarm') return 'none';
+  if (!survivesRestart(step)) return 'none';
   return step === 'D3' ? 'snapshot and restart' : 'restart';
 }
 
