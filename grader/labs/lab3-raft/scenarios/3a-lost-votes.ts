@@ -1,6 +1,6 @@
 import { matchRequests, defineScenario, parseRequest } from '#kit/lab3';
 
-/** So many elections show whether a server draws a new timeout for each. */
+/** Enough elections to tell whether a server picks a new random timeout for each. */
 const TERMS = 13;
 
 export default defineScenario({

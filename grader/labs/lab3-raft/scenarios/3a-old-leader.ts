@@ -22,7 +22,7 @@ export default defineScenario({
       const above = story.leaderTerm();
       story.note(`${old} leads, and ${way === 'pause' ? 'is paused' : 'is partitioned away'}.`);
       const gone = way === 'pause' ? nemesis.pause(old) : nemesis.isolate(old);
-      // Otherwise, a leader that counts ticks would hear of the new term before its next heartbeat.
+      // Hold its messages, or a tick-based leader would see the new term before it sends anything.
       const isUnaware = way === 'pause' && seedNumber(story) % 2 === 1;
       const news = isUnaware ? nemesis.hold({ to: old }) : undefined;
       await story.waitForLeader({ above, among: story.otherServers(old), within: 3000 });

@@ -8,7 +8,7 @@ export default defineScenario({
   cites: 'Raft §5.2',
   shape: 'story',
   extraRules: ['sends-heartbeats', 'few-messages'],
-  // Of three servers one leads: 200 heartbeats, and as many more for whoever sends some twice.
+  // Two followers need 200 heartbeats in 5 s. Allow about double, for programs that resend some.
   options: { messages: 450, twins: 20 },
   finalCheck: { skip: 'its messages would count toward the limit, and there are no faults' },
   witnesses: { quiet: 'one server stayed leader for five seconds' },

@@ -11,7 +11,7 @@ export default defineScenario({
   cites: 'Raft §5.6',
   shape: 'story',
   network: SLOW_NETWORK,
-  // Split votes are frequent here: chance may need many elections.
+  // Split votes are common on this network, so a correct program may need many elections.
   options: { leaderWithin: 6000 },
   witnesses: {
     kept: 'a leader was elected and was still leader a second later',

@@ -1,6 +1,6 @@
 import { defineScenario } from '#kit/lab3';
 
-/** All messages are equally fast: nothing but chance makes one candidate the first. */
+/** With constant latency, only randomized timeouts can break a tie between candidates. */
 const LATENCY = { kind: 'constant', value: 8 } as const;
 
 export default defineScenario({

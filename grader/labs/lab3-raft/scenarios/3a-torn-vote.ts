@@ -2,7 +2,7 @@ import { defineScenario, type RaftStory } from '#kit/lab3';
 
 const INSTANTS = ['while it saves', 'when it has saved, and not answered', 'when it has answered'];
 
-/** Has n1 crash at an instant of what it does next. */
+/** Arranges for n1 to crash at the given point while it handles its next vote request. */
 function crashAt({ nemesis, dice }: RaftStory, instant: string): void {
   const crash = { kind: 'crash', node: 'n1' } as const;
   const down = dice.between(20, 100);

@@ -1,9 +1,9 @@
 import { reachAgreement, defineScenario, witnessApplied } from '#kit/lab3';
 import { OVER_128, OVER_1024, isNthSeed, waitWhileProgressing } from '#kit/wide';
 
-/** More than one AppendEntries may carry. */
+/** More entries than fit in one AppendEntries request. */
 const MANY = OVER_128;
-/** The limit of types.ts, less the quotes. */
+/** Just under the size limit in types.ts, leaving room for quotes. */
 const LARGEST_COMMAND = 3990;
 
 export default defineScenario({

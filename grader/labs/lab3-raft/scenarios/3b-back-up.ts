@@ -1,7 +1,7 @@
 import { reachAgreement, lastIndexOnDisk, defineScenario, type RaftStory } from '#kit/lab3';
 import { seedNumber } from '#kit/wide';
 
-/** Entries that are on one side only. */
+/** The number of entries by which the logs diverge. */
 const MANY = 60;
 
 async function proposals(story: RaftStory, at: string, count: number): Promise<void> {
@@ -16,7 +16,7 @@ export default defineScenario({
   cites: 'Raft §5.3, last paragraphs',
   shape: 'story',
   extraRules: ['few-round-trips', 'retries-immediately'],
-  // Halving the interval finds the place in seven; one by one it takes sixty.
+  // A binary search takes 7 round trips, while backing up one entry at a time takes 60.
   options: { roundTrips: 12 },
   witnesses: {
     parted:

@@ -33,7 +33,7 @@ export default defineScenario({
     const clients = startTraffic(story, { gap: dice.between(50, 150) });
     await disruptLeadersUntil(story, BUSY);
     clients.stop();
-    // A program with long election timeouts may have outlasted every fault.
+    // With long election timeouts, the faults may all have been too short to cause an election.
     if (story.highestTerm() === 1) await replaceLeader(story);
     witnessApplied(story, 'applied', 10);
   },

@@ -10,7 +10,7 @@ export default defineScenario({
   note: '12-raft-log#budgets',
   shape: 'story',
   extraRules: ['few-bytes'],
-  // A command for each of two followers, as much again for whatever comes twice, and heartbeats.
+  // Allows sending each command twice to both followers, plus heartbeats.
   options: { bytes: 2 * 2 * COMMANDS * BYTES + 12_000 },
   finalCheck: { skip: 'its messages would count toward the limit, and there are no faults' },
   witnesses: { agreed: 'all servers applied twelve commands of 900 bytes each' },

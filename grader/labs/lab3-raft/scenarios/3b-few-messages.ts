@@ -7,7 +7,7 @@ export default defineScenario({
   note: '12-raft-log#budgets',
   shape: 'story',
   extraRules: ['few-messages'],
-  // 60 heartbeats to two followers, 20 for the commands, and as many again for whatever else.
+  // 60 heartbeats plus 20 requests for the commands, doubled for slack.
   options: { messages: 160 },
   finalCheck: { skip: 'its messages would count toward the limit, and there are no faults' },
   witnesses: { agreed: 'all servers applied ten commands, and then ran for another second' },

@@ -12,7 +12,7 @@ export default defineScenario({
   cites: 'Raft, Figure 2: matchIndex increases monotonically',
   shape: 'story',
   extraRules: ['few-bytes'],
-  // The commands for each of two followers, as much again for what comes twice, and heartbeats.
+  // Allows sending each command twice to both followers, plus heartbeats.
   options: { bytes: 2 * 2 * COMMANDS * (BYTES + 40) + 30_000 },
   witnesses: {
     late:

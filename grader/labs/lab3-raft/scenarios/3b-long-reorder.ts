@@ -8,7 +8,7 @@ import {
 } from '#kit/lab3';
 
 const BUSY = 1300;
-/** So many calls between. */
+/** A reply counts as late if its call number is more than this far behind the newest reply's. */
 const LATE = 20;
 
 export default defineScenario({

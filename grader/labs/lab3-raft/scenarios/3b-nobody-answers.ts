@@ -19,7 +19,7 @@ export default defineScenario({
     story.startServers(3);
     story.world.declareCalm();
     await story.waitForLeader();
-    // Thrift is not asked of a cluster that agrees on nothing.
+    // The message limit is only meaningful if the cluster can commit at all.
     if (!(await proposeSequentially(story, 1))) return;
     const leader = (await story.waitForLeader()) ?? '';
     const away = dice.pick(story.otherServers(leader));

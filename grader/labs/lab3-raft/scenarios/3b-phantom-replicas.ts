@@ -10,7 +10,7 @@ import {
 
 type Five = readonly [NodeId, NodeId, NodeId, NodeId, NodeId];
 
-/** The leader makes entries, and waits until a follower has them. */
+/** Proposes commands to s1, and waits until s2 has saved them. */
 async function makes(
   story: RaftStory,
   [s1, s2]: Five,
@@ -21,7 +21,7 @@ async function makes(
   return story.until(there, 1000);
 }
 
-/** They reach one follower alone. The leader learns of most of them that they are there. */
+/** Replicates two batches from s1 to s2 only, and holds s2's replies to the second batch. */
 async function tail(story: RaftStory, five: Five): Promise<{ learn(): void; there: boolean }> {
   const { nemesis, dice } = story;
   const [s1, s2, ...rest] = five;

@@ -7,7 +7,10 @@ import {
 } from '#kit/lab3';
 import { isNthSeed } from '#kit/wide';
 
-/** What a leader takes before it stands still, or when it has been cut off, until another leads. */
+/**
+ * Isolates or pauses the leader until it is replaced, and then lets it rejoin. Returns the commands
+ * that it accepted just after the partition or just before the pause.
+ */
 async function goesAway(story: RaftStory, how: 'cut' | 'paused'): Promise<AcceptedCommand[]> {
   const { dice, nemesis } = story;
   const old = await story.waitForLeader();
@@ -26,7 +29,7 @@ async function goesAway(story: RaftStory, how: 'cut' | 'paused'): Promise<Accept
   cut?.end();
   paused?.end();
   if (cut && isNthSeed(story, 2)) {
-    // Even a slow leader is deposed by a reply, before any entry conflicts with its own.
+    // Make sure that even a slow leader steps down because of a reply, not a conflicting entry.
     const unheard = nemesis.drop(matchRequests('AppendEntries', { to: old }));
     await story.sleep(200);
     unheard.lift();
@@ -34,7 +37,7 @@ async function goesAway(story: RaftStory, how: 'cut' | 'paused'): Promise<Accept
   story.witness(how, accepted.length > 1 && next !== undefined);
   await story.sleep(dice.between(0, 100));
   await reachAgreement(story);
-  // By now even a slow server knows of its successor.
+  // By now, even a slow server knows that it has been replaced.
   await story.propose(old);
   return accepted;
 }

@@ -1,7 +1,7 @@
 import { defineScenario, PuppetLeader, repeatTerm, startWithPuppets } from '#kit/lab3';
 import { seedNumber } from '#kit/wide';
 
-/** Longer than the longest election timeout. */
+/** Enough rejections to span more than the maximum election timeout. */
 const REFUSALS = 24;
 
 export default defineScenario({

@@ -1,6 +1,6 @@
 import { reachAgreement, defineScenario } from '#kit/lab3';
 
-/** The clocks of these servers: how many seconds each counts a second. */
+/** The servers' clock rates, relative to simulated time. */
 const RATES = [0.8, 1, 1.25];
 
 export default defineScenario({

@@ -33,7 +33,7 @@ export default defineScenario({
         down: [30, 250],
       }),
     );
-    // A storm seldom meets a save.
+    // Random crashes rarely interrupt a save, so schedule one that does.
     const node = dice.pick(victims);
     const [nth, after] = [dice.integer(3, 9), dice.between(0.1, 0.9)];
     nemesis.beginFaultWhen({ event: 'save', node, nth, after }, { kind: 'crash', node }, 100);

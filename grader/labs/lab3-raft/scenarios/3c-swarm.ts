@@ -36,7 +36,7 @@ export default defineScenario({
     const nodes = story.startServers(drawClusterSize(dice));
     nemesis.setDials(drawBadNetwork(dice));
     nemesis.schedulePlan(generateSwarm(story.seed, { nodes, until: BUSY }));
-    // Whatever else fails: one server has another life.
+    // Make sure that at least one server restarts, whichever faults the swarm picks.
     const at = dice.between(800, BUSY - 500);
     const crash = { kind: 'crash', node: dice.pick(nodes), for: dice.between(30, 400) } as const;
     nemesis.schedulePlan([{ ...crash, id: 'another life', at }]);
@@ -44,7 +44,7 @@ export default defineScenario({
     await sleepThroughFaults(story, BUSY);
     while (applied < 30 && waitsForWitnesses(story) && story.now() < 4 * BUSY)
       await reachAgreement(story, 1, BUSY);
-    // A program with long election timeouts applies its first entry after that crash.
+    // With long election timeouts, the scheduled crash may come before anything is applied.
     if (!hasCrashed) story.crash(...[...used].slice(0, 1));
   },
 });

@@ -9,7 +9,7 @@ import {
 
 type Cause = 'trimming' | 'installing';
 
-/** Crashes a server at its first save after something: in the middle of it, or at its end. */
+/** Crashes a server during or right after its first save once it takes or receives a snapshot. */
 function crashAtSave(story: RaftStory, node: NodeId, cause: Cause): { disarm(): void } {
   const at = story.dice.pick(['save', 'durable'] as const);
   let armed = cause === 'trimming';
@@ -22,7 +22,7 @@ function crashAtSave(story: RaftStory, node: NodeId, cause: Cause): { disarm(): 
       armed = true;
     });
     story.on('send', ({ node: from, message }) => {
-      // The server has refused the snapshot as stale: its next save is about an election.
+      // The server rejected the snapshot as stale, so its next save would be for an election.
       const answer = from === node ? parseReply(message) : undefined;
       if (answer?.method === 'InstallSnapshot' && answer.reply.term > term) armed = false;
     });

@@ -39,7 +39,7 @@ export default defineScenario({
       const away = round === 2 ? leader : dice.pick(story.otherServers(leader));
       story.note(`${away} is cut off; the others continue and trim their logs.`);
       const cut = nemesis.isolate(away);
-      // A long tail, which nobody else has: it reaches beyond the snapshot that is to come.
+      // Give the old leader unreplicated entries that extend past the snapshot it will receive.
       if (away === leader) for (let n = dice.integer(16, 18); n > 0; n--) void story.propose(away);
       for (let n = dice.integer(12, 15); n > 0; n--) await reachAgreement(story, 2);
       await story.sleep(dice.between(0, 100));

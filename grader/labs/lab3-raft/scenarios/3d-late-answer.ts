@@ -25,7 +25,7 @@ export default defineScenario({
     const leader = (await story.waitForLeader()) ?? 'n1';
     const term = story.leaderTerm();
     const away = dice.pick(story.otherServers(leader));
-    // Nobody is to grow impatient: the leader must still lead when the answer comes.
+    // Keep the follower from timing out: the leader must still be leader when the reply arrives.
     nemesis.beginFault({ kind: 'skew', node: away, rate: 0.15 });
     const cut = nemesis.isolate(away);
     for (let n = dice.integer(8, 10); n > 0; n--) await reachAgreement(story, 2);

@@ -1,7 +1,7 @@
 import { defineScenario, keepAway, proposeMany, reachAgreement, witnessApplied } from '#kit/lab3';
 import { OVER_1024, isNthSeed } from '#kit/wide';
 
-/** ms, as in types.ts. */
+/** In milliseconds. Matches the value in types.ts. */
 const HEARTBEAT_INTERVAL = 50;
 
 export default defineScenario({
@@ -27,7 +27,7 @@ export default defineScenario({
         proposeMany(story, leader, count);
         await story.sleep(200);
       }
-      // With one call in each heartbeat interval, more than a thousand fail.
+      // At one RPC per heartbeat interval, this makes more than a thousand RPCs fail.
       if (isNthSeed(story, 2)) await story.sleep(OVER_1024 * HEARTBEAT_INTERVAL);
     });
     witnessApplied(story, 'caught', 15);

@@ -24,7 +24,7 @@ export default defineScenario({
       story.witness('found', !own && snapshotIndexOnDisk(story, node) > 0);
     });
     const ids = story.startServers(3);
-    // This server stays down until the others restart, so it needs a snapshot that they loaded.
+    // This server stays down until the others restart, so they must send it a snapshot from disk.
     if (seedNumber(story) % 2 === 0) story.crash(dice.pick(ids));
     for (let n = dice.integer(6, 12); n > 0; n--) await reachAgreement(story);
     await story.sleep(100);

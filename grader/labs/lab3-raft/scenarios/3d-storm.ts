@@ -30,7 +30,7 @@ export default defineScenario({
     nemesis.schedulePlan(
       generateStorm(story.seed, { victims, from: 400, until: BUSY, gap: [100, 400] }),
     );
-    // A storm seldom meets the save of a snapshot.
+    // Random crashes rarely interrupt the saving of a snapshot, so schedule one that does.
     const after = dice.between(0.1, 0.9);
     let before = dice.integer(0, 3);
     story.on('save', ({ node, cells }) => {

@@ -20,7 +20,7 @@ async function injectRandomFaults(story: RaftStory): Promise<void> {
   });
   nemesis.setDials(drawBadNetwork(dice));
   nemesis.schedulePlan(generateSwarm(story.seed, { nodes, until: BUSY }));
-  // Whatever else fails: one server has another life.
+  // Make sure that at least one server restarts, whichever faults the swarm picks.
   const at = dice.between(800, BUSY - 500);
   const crash = { kind: 'crash', node: dice.pick(nodes), for: dice.between(30, 400) } as const;
   nemesis.schedulePlan([{ ...crash, id: 'another life', at }]);
@@ -47,7 +47,7 @@ export default defineScenario({
       story.witness('restored', name === 'apply' && restored.has(node));
     });
     story.on('crash', () => story.witness('crash'));
-    // Nine runs of ten are walks.
+    // Nine out of ten runs are walks.
     if (isNthSeed(story, 1)) await injectRandomFaults(story);
     else story.witness('leaders', (await walkCluster(story, { snapshots: true })) >= 3);
   },

@@ -10,7 +10,8 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['log-is-trimmed'],
   options: { logEntries: 48 },
-  // What is overtaken is refused, and who backs off behind a trimmed log needs step D2.
+  // Constant latency prevents reordering. A reordered request would be rejected, and the leader
+  // might then back up past the start of its trimmed log, which requires step D2.
   network: { ...reliableLink, latency: { kind: 'constant', value: 1 } },
   witnesses: {
     trimmed: 'every server saved a snapshot that covered the first thirty commands',

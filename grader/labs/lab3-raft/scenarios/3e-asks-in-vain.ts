@@ -35,7 +35,7 @@ export default defineScenario({
     const cut = nemesis.isolate(behind);
     const last = await reachAgreement(story, 2);
     story.note(`${leader} crashes. ${behind} lacks its last entry, and requests pre-votes first.`);
-    // With a fast clock it asks so often that the other never stands, if asking resets its timer.
+    // If pre-vote requests wrongly reset the timer, this skew keeps `other` from ever campaigning.
     const clock = dice.chance(0.5) ? { node: other, rate: 0.3 } : { node: behind, rate: 4 };
     const skew = nemesis.beginFault({ kind: 'skew', ...clock });
     story.crash(leader);

@@ -7,7 +7,7 @@ import {
 } from '#kit/lab3';
 import { beginSlowCalm, seedNumber } from '#kit/wide';
 
-/** Only one of the two others has the last command, so no vote can split. */
+/** Forces an election on a slow network. Only one follower is up to date, so only it can win. */
 async function electSlowly(story: RaftStory): Promise<void> {
   const leader = await story.waitForLeader();
   if (leader === undefined) return;

@@ -35,7 +35,7 @@ export default defineScenario({
     story.witness('answered', await (reads[1] ?? false));
     await story.sleep(dice.between(0, 600));
     cut.end();
-    // The answers to this one come from servers that know of the next leader.
+    // The replies that would confirm this read come from servers that know of the new leader.
     void readFrom(story, old);
     await story.healCluster();
     const last = await story.proposeToLeader();

@@ -37,12 +37,12 @@ export default defineScenario({
     const first = await story.propose(leader);
     await story.until(() => first !== undefined && story.isApplied(first.index, [leader]), 1000);
     const [away = ''] = dice.shuffled(['n1', 'n2', 'n3'].filter((id) => id !== leader));
-    // The change itself does not reach two of the new four; whatever else is sent does.
+    // Keep the configuration entry from two of the four servers, but deliver other requests.
     const brings = ({ entries }: AppendEntriesArgs): boolean =>
       entries.some(({ command }) => typeof command === 'object');
     for (const to of [away, 'n4'])
       nemesis.drop(matchRequests('AppendEntries', { from: leader, to, where: brings }));
-    // A change adds or removes one server: not two, not none, and it does not swap servers.
+    // A change must add or remove exactly one server, so the next three requests are invalid.
     await story.appendTo(leader, 'changeServers', all);
     const swapped = all.filter((id) => id !== away);
     await story.appendTo(leader, 'changeServers', swapped);

@@ -8,7 +8,7 @@ export default defineScenario({
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',
   extraRules: ['pre-vote-first', 'refuses-while-led', 'pre-vote-changes-nothing', 'few-messages'],
-  // Five times what the heartbeats need: a server asks once in a timeout, not without a pause.
+  // Five times what heartbeats need. Catches a server that retries pre-votes without waiting.
   options: { messages: 2500 },
   witnesses: {
     deaf: 'a leader stayed leader after a follower had received nothing for over a second',

@@ -29,7 +29,7 @@ export default defineScenario({
     'read-is-confirmed',
     'read-ends',
   ],
-  // Leaders leave, and those who have left are not heard.
+  // Leaders may remove themselves, and messages from removed servers may be ignored.
   ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
   witnesses: {
     leaders: 'leaders were elected in two different terms',
@@ -47,13 +47,13 @@ export default defineScenario({
       change(leader);
       read(leader);
     };
-    // Under a leader that stays, many changes follow each other.
+    // A long-lived leader gets to make many changes in a row.
     const reign = dice.pick([400, 1500, 10_000]);
     story.witness('leaders', (await chaseCluster(story, { for: BUSY, reign, onCutOff })) >= 2);
     await story.healCluster();
     const servers = dice.shuffled(ids).slice(0, dice.integer(2, 4));
     story.witness('changed', await changeServersTo(story, servers, 5000));
-    // A leader that has left needs a successor, so the calm begins again when it has gone.
+    // If the leader removed itself, let it step down before the final check starts timing.
     await story.sleep(300);
   },
 });

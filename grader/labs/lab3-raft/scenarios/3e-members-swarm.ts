@@ -12,7 +12,7 @@ import {
 
 const BUSY = 1800;
 
-/** Crashes the server that leads after a while, for the rest of the story. */
+/** Waits for a leader and crashes it shortly afterward. It stays down until the cluster heals. */
 async function stopOne(story: RaftStory): Promise<void> {
   await story.waitForLeader();
   await story.sleep(story.dice.between(50, 200));
@@ -36,7 +36,7 @@ export default defineScenario({
   cites: 'Ongaro, dissertation §4.1',
   shape: 'swarm',
   extraRules: [...RULES_OF_MEMBERSHIP, ...RULES_OF_PRE_VOTES],
-  // Leaders leave, and those who have left are not heard.
+  // Leaders may remove themselves, and messages from removed servers may be ignored.
   ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
   witnesses: {
     again: 'a change was accepted after a second leader had been elected',
@@ -47,7 +47,8 @@ export default defineScenario({
     const { dice, nemesis } = story;
     const ids = story.startServers(5, { members: 3, preVote: true, snapshotEvery: 8 });
     nemesis.makeUnreliable();
-    // Under all kinds of faults few second leaders come to a change: at some seeds one just stops.
+    // Under a full mix of faults, a second leader rarely gets to make a change, so some runs just
+    // crash the first leader.
     const kinds = ['crash', 'pause', 'isolate', 'halves', 'bridge', 'one-way'] as const;
     let isWaiting = !dice.chance(0.7);
     if (isWaiting) void stopOne(story);

@@ -34,7 +34,7 @@ export default defineScenario({
     const first = await story.propose(old);
     await story.until(() => first !== undefined && story.isApplied(first.index), 1000);
     const term = story.leaderTerm();
-    // Its followers get the entry, and never hear that it is committed.
+    // The followers receive the next entry, but never learn that it is committed.
     const where = ({ leaderCommit }: { leaderCommit: number }): boolean =>
       leaderCommit > (first?.index ?? 0);
     nemesis.drop(matchRequests('AppendEntries', { from: old, where }));

@@ -23,7 +23,7 @@ export default defineScenario({
     const last = await story.proposeToLeader();
     await story.until(() => last !== undefined && story.isApplied(last.index), 1000);
     if (leader === undefined || !five) return;
-    // With the leader, if it is not one of the newcomers, two of the first three.
+    // Unless the leader is a new member, it and `other` are a majority of the original three.
     const other = dice.pick(first.filter((id) => id !== leader));
     const rest = all.filter((id) => id !== leader && id !== other);
     nemesis.beginFault({ kind: 'halves', groups: [[leader, other], rest] });

@@ -37,7 +37,7 @@ export default defineScenario({
     await agreeAfterCalm(story);
     const leader = story.leader();
     if (leader === undefined) return;
-    // This crash outlasts the calm: a read must not wait for all followers.
+    // Keep one follower down from now on, since a read must not wait for all followers.
     const node = dice.pick(story.otherServers(leader));
     if (story.serverIds.length > 2) story.world.beginFault({ kind: 'crash', node });
     story.world.declareCalm();

@@ -19,7 +19,7 @@ export default defineScenario({
     const others = story.otherServers(old);
     const term = story.leaderTerm();
     story.note(`${old} starts to confirm a read, and is cut off. The replies are very late.`);
-    // The first read must still be open later, so the others time out early.
+    // Speed up the followers' clocks, so that they elect a leader while the first read is pending.
     const fast = others.map((node) => nemesis.beginFault({ kind: 'skew', node, rate: 4 }));
     const replies = nemesis.hold({ to: old, kind: 'rpc-reply' });
     nemesis.drop({ to: old, kind: 'rpc' });
@@ -35,7 +35,7 @@ export default defineScenario({
       500,
     );
     void readFrom(story, old);
-    // The second read must have begun, and the first must not have given up.
+    // Long enough for the second read to start, but not for the first to time out.
     await story.sleep(isNthSeed(story, 4) ? 60 : 5);
     story.witness('late', isCommitted && replies.count > 0);
     replies.release();

@@ -25,7 +25,7 @@ export default defineScenario({
     'read-ends',
     'read-is-answered',
   ],
-  // Leaders leave when they are asked to.
+  // Leaders are expected to step down during transfers.
   ignoredRules: ['steady-leader'],
   witnesses: {
     read: 'a read was answered after a second leader had been elected',

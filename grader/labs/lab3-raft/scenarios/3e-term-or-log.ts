@@ -23,7 +23,7 @@ export default defineScenario({
     nemesis.drop({ from: longer, kind: 'rpc', method: 'PreVote' });
     nemesis.drop({ from: newer, kind: 'rpc', method: 'RequestVote' });
     const silence = nemesis.drop({ from: leader, to: longer });
-    // A leader may give up if nobody answers it for a while.
+    // Slow the leader's clock, since it may step down if it gets no replies for a while.
     const slow = nemesis.beginFault({ kind: 'skew', node: leader, rate: 0.1 });
     const hasStood = await story.until(() => story.highestTerm() > term, 2500);
     silence.lift();
@@ -32,7 +32,7 @@ export default defineScenario({
     const isLonger = await story.until(() => hasCommandOnDisk(story, longer, command), 2500);
     story.witness('apart', hasStood && isLonger);
     slow.end();
-    // This crash outlasts the calm.
+    // Crash the leader through `world`, so that `endAllFaults` doesn't restart it.
     story.world.beginFault({ kind: 'crash', node: leader });
     nemesis.endAllFaults();
     await story.waitForLeader({ among: [newer, longer] });

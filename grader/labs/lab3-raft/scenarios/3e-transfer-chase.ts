@@ -17,7 +17,7 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 10,
   extraRules: ['pauses-during-transfer'],
-  // Leaders leave when they are asked to.
+  // Leaders are expected to step down during transfers.
   ignoredRules: ['steady-leader'],
   witnesses: {
     leaders: 'leaders were elected in two different terms',

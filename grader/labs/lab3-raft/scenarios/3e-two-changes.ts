@@ -23,14 +23,14 @@ export default defineScenario({
     const entry = await story.propose(first);
     await story.until(() => entry !== undefined && story.isApplied(entry.index, [first]), 1000);
     const rest = story.otherServers(first, 'n5');
-    // The first leader adds n5, and nobody but n5 hears of it.
+    // The first leader adds n5, and only n5 receives the change.
     const cut = nemesis.beginFault({ kind: 'halves', groups: [[first, 'n5'], rest] });
     // The others may elect a leader before the first one accepts the change.
     const above = story.leaderTerm();
     const noOps = rest.map((id) => withholdNoOp(story, id));
     const added = await requestChange(story, first, all);
     await story.sleep(60);
-    // The second is elected by the old configuration, and would take the first away.
+    // A second leader is elected under the old configuration, and is asked to remove the first.
     const second = await story.waitForLeader({ above, among: rest });
     if (second === undefined) return;
     const [third = '', fourth = ''] = dice.shuffled(rest.filter((id) => id !== second));
@@ -40,7 +40,7 @@ export default defineScenario({
     story.witness('asked', added !== undefined && story.isLeader(second));
     await story.propose(second);
     await story.sleep(60);
-    // The first, n5 and the fourth are a majority of the first one's configuration.
+    // `first`, n5 and `fourth` are a majority of the first leader's new configuration.
     const term = story.leaderTerm();
     for (const fault of [cut, away]) fault.end();
     const side = [first, 'n5', fourth];

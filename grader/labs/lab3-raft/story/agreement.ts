@@ -1,13 +1,13 @@
-/** Commands that a whole cluster is to agree on, and clients that ask for more and more. */
+/** Helpers that propose commands and wait for the cluster to apply them. */
 import { exponential, type Millis } from '#harness';
 import type { AcceptedCommand, RaftStory } from './raft-story.ts';
 
-/** A command that has not been applied by then was perhaps lost with its leader. */
+/** A command that isn't applied within this time may have been lost in a leader change. */
 const PATIENCE: Millis = 1000;
 
 /**
- * Proposes to whoever leads until so many servers that are up have applied the command; a new one
- * if the last seems to be lost. Undefined if nothing was agreed on in time.
+ * Proposes a command to the leader and waits until `count` running servers have applied it. Retries
+ * with a new command if that takes too long. Returns undefined on timeout.
  */
 export async function reachAgreement(
   story: RaftStory,
@@ -26,7 +26,7 @@ export async function reachAgreement(
 /** Ends all faults. Every server must catch up with the leader, then apply one more command. */
 export async function agreeAfterCalm(story: RaftStory): Promise<void> {
   await story.healCluster();
-  // A new command would hide a leader that never repairs an idle follower.
+  // Wait before proposing: a new command would mask a leader that never repairs an idle follower.
   const applied = story.lastApplied(story.leader() ?? '');
   const hasCaughtUp = (): boolean =>
     story.serversUp().every((id) => story.lastApplied(id) >= applied);
@@ -35,7 +35,7 @@ export async function agreeAfterCalm(story: RaftStory): Promise<void> {
   if (accepted) await story.until(() => story.isApplied(accepted.command), 2000);
 }
 
-/** Records a witness once all servers have applied `index`, which may be in the final check. */
+/** Records a witness once all servers have applied `index`, even during the final check. */
 export function witnessApplied(story: RaftStory, name: string, index: number): void {
   const check = (): void => story.witness(name, story.isApplied(index, story.serverIds));
   check();
@@ -45,8 +45,8 @@ export function witnessApplied(story: RaftStory, name: string, index: number): v
 export type RunningTraffic = { stop(): void };
 
 /**
- * Clients that propose, one after another, with pauses of mean `gap`; now and then to a server that
- * does not lead, or no longer knows that it does not.
+ * Proposes small batches of commands, `gap` ms apart on average, until stopped. Most go to the
+ * leader, and the rest to a random server, which may be a follower or a deposed leader.
  */
 export function startTraffic(story: RaftStory, { gap }: { readonly gap: Millis }): RunningTraffic {
   const { dice } = story;
@@ -63,7 +63,7 @@ export function startTraffic(story: RaftStory, { gap }: { readonly gap: Millis }
   return { stop: () => void (stopped = true) };
 }
 
-/** Waits until then, and tells of how many terms there were leaders. */
+/** Polls for `until` ms, and returns the number of terms in which it saw a leader. */
 export async function countLedTerms(story: RaftStory, until: Millis): Promise<number> {
   const terms = new Set<number>();
   for (let left = 0; left < until; left += 50) {

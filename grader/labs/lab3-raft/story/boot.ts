@@ -3,10 +3,10 @@ import type { NodeConfig } from '../../../../labs/lab3-raft/node.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 import { createServiceProbes } from './service-probes.ts';
 
-/** What a scenario says of a server; what reaches its service is told to the monitors besides. */
+/** The part of a server's config that a scenario sets. The grader adds the two probes. */
 export type NodeOptions = Omit<NodeConfig, 'applied' | 'restored'>;
 
-/** A server of the cluster that its role names. */
+/** Returns the boot function for a Raft server. `role` holds its `NodeOptions`. */
 export function createServerBoot(program: NodeProgram, role: Plain): BootNode {
   const options = role as unknown as NodeOptions;
   const servers: readonly NodeId[] = Object.freeze([...options.servers]);

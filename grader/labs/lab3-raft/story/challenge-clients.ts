@@ -1,16 +1,19 @@
-/** Clients of part E that ask any server, at any moment, for anything that the contract allows. */
+/** Part E's clients, which request reads, transfers and membership changes at random times. */
 import type { Dice, Millis, NodeId } from '#harness';
 import { followRun, type RunFollower } from '../../../kit/wide/index.ts';
 import { readFrom, transferLeadership } from './challenges.ts';
 import type { RaftStory } from './raft-story.ts';
 import { isFromLeader, messageTerm } from './wire.ts';
 
-/** Makes one more request to a server, such as a leader that has just been cut off. */
+/** Sends an extra request to a server, such as a leader that has just been partitioned. */
 export type AskServer = (id: NodeId) => void;
 
 type ClientOptions = { readonly for: Millis; readonly gap: Millis };
 
-/** Asks mostly the leader, but also former leaders and followers, and each new leader very soon. */
+/**
+ * Calls `ask` at random intervals, mostly for the leader but also for former leaders and followers.
+ * Some new leaders also get a request right after their election.
+ */
 function startAsking(
   story: RaftStory,
   options: ClientOptions,
@@ -40,7 +43,7 @@ function startAsking(
   return askIfUp;
 }
 
-/** Reads, sometimes two that overlap. `onAnswer` is called for each read that gets a value. */
+/** Starts issuing reads, some of which overlap. Calls `onAnswer` for each successful read. */
 export function startReads(
   story: RaftStory,
   options: ClientOptions & { readonly onAnswer?: () => void },
@@ -58,7 +61,10 @@ export const startTransfers = (story: RaftStory, options: ClientOptions): AskSer
     transferLeadership(story, id, dice.pick(story.otherServers(id))),
   );
 
-/** Mostly a permitted change, in any order; sometimes one of two servers, or of none. */
+/**
+ * Picks a new configuration, in random order. It usually differs from `from` by one server, but
+ * sometimes by two or none, which the leader must reject.
+ */
 function drawChange(story: RaftStory, dice: Dice, from: readonly NodeId[], at: NodeId): NodeId[] {
   let servers = [...from];
   for (let steps = dice.pick([1, 1, 1, 1, 1, 1, 2, 0]); steps > 0; steps--) {
@@ -69,7 +75,10 @@ function drawChange(story: RaftStory, dice: Dice, from: readonly NodeId[], at: N
   return dice.shuffled(servers);
 }
 
-/** Asks for configurations of two servers or more. Some changes build on an unfinished one. */
+/**
+ * Starts requesting random configurations of at least two servers. Some are based on a change that
+ * may not have committed yet.
+ */
 export function startChanges(story: RaftStory, options: ClientOptions): AskServer {
   let lastAccepted: readonly NodeId[] | undefined;
   return startAsking(story, options, (id, { dice }) => {

@@ -1,17 +1,17 @@
-/** What part E asks of servers. */
+/** Helpers and rule lists for the scenarios of part E. */
 import type { Millis, NodeId } from '#harness';
 import type { Application } from '../../../../labs/lab3-raft/node.ts';
 import type { Proposed } from '../../../../labs/lab3-raft/types.ts';
 import type { RaftStory } from './raft-story.ts';
 
-/** Has a server hand its leadership to another. */
+/** Asks `from` to transfer leadership to `to`, without waiting for the result. */
 export function transferLeadership({ world }: RaftStory, from: NodeId, to: NodeId): void {
   void world.invoke(from, 'transferLeadership' satisfies keyof Application, to);
 }
 
 /**
- * Rules that count majorities of one set of servers. Where the set changes they say nothing, and
- * those of membership take their place.
+ * Rules that assume a fixed set of servers when counting majorities. Scenarios that change the
+ * membership ignore these and use the membership rules instead.
  */
 export const RULES_OF_FIXED_CLUSTERS: readonly string[] = [
   'leader-votes',
@@ -40,7 +40,10 @@ export const RULES_OF_MEMBERSHIP: readonly string[] = [
   'members-keep-up',
 ];
 
-/** Asks a server for a change until it makes it: it may wait, e.g. for a newcomer to catch up. */
+/**
+ * Retries a membership change until the server accepts it, or returns undefined on timeout. A
+ * leader may refuse at first, for example while a new server catches up.
+ */
 export async function requestChange(
   story: RaftStory,
   at: NodeId,
@@ -54,7 +57,7 @@ export async function requestChange(
   return undefined;
 }
 
-/** A configuration that is one server nearer to another; undefined if nothing is missing. */
+/** Adds or removes one server to bring `from` closer to `to`. Returns undefined if they match. */
 function nextConfiguration(
   from: readonly NodeId[],
   to: readonly NodeId[],
@@ -66,8 +69,9 @@ function nextConfiguration(
 }
 
 /**
- * Has whoever leads change to these servers, one step after the other. A leader that is new needs a
- * command of its own term first, and gets one, but no more. True when it is done.
+ * Changes the configuration to `servers`, one server at a time. Returns false on timeout. A new
+ * leader must first commit an entry from its own term, so if it refuses a change, it gets a single
+ * command.
  */
 export async function changeServersTo(
   story: RaftStory,
@@ -90,7 +94,7 @@ export async function changeServersTo(
   return false;
 }
 
-/** Reads at a server; what comes of it is judged by rules. True when it was answered. */
+/** Issues a read and returns whether it succeeded. The rules check the value. */
 export async function readFrom({ world }: RaftStory, at: NodeId): Promise<boolean> {
   return (await world.invoke(at, 'read' satisfies keyof Application)) !== null;
 }

@@ -1,4 +1,4 @@
-/** Faults that follow a cluster: they come when it has elected, saved or sent something. */
+/** A chase injects faults in reaction to the cluster's elections, saves and messages. */
 import type { Dice, FaultKind, Millis, NodeId } from '#harness';
 import {
   drawDuration,
@@ -17,21 +17,21 @@ import { isFromLeader, matchReplies, matchRequests, messageTerm, parseRequest } 
 
 export type ChaseOptions = {
   readonly for: Millis;
-  /** Whether servers crash; they do unless this is false. */
+  /** Whether to crash servers. Defaults to true. */
   readonly crashes?: boolean;
-  /** Whether leaders get commands; they do unless this is false. */
+  /** Whether to propose commands to leaders. Defaults to true. */
   readonly commands?: boolean;
-  /** A leader is cut off within this time of its election. By default, each run draws it. */
+  /** The longest time from a leader's election until it is cut off. Random by default. */
   readonly reign?: Millis;
   /** Called for a leader when it is cut off, and again just before it comes back. */
   readonly onCutOff?: (leader: NodeId) => void;
 };
 
 const HARMS: readonly Harm[] = ['crash', 'crash', 'crash', 'pause', 'silence', 'mute', 'deaf'];
-/** With this, elections overlap and replies overtake each other more often. */
+/** Makes overlapping elections and reordered replies more likely. */
 const SLOWER_LATENCY = { kind: 'uniform', min: 1, max: 40 } as const;
 
-/** Takes a leader's majority away for some time. The leader may keep a minority. */
+/** Temporarily separates a leader from the majority. It may still reach a minority. */
 function cutOffLeader(story: RaftStory, run: RunFollower, node: NodeId, options: ChaseOptions) {
   const { dice } = run;
   const { nemesis } = story;
@@ -53,7 +53,7 @@ function cutOffLeader(story: RaftStory, run: RunFollower, node: NodeId, options:
   ]);
   run.after(lasting - 1, () => options.onCutOff?.(node));
   if (fault !== 'late') return void nemesis.beginFault(fault, { for: lasting });
-  // Its last requests arrive, but their replies come only when another server may have led.
+  // Deliver the leader's last requests, but hold the replies until it may have been replaced.
   const replies = nemesis.hold({ from: others, to: side });
   run.soon(60, () => nemesis.beginFault(mute, { for: lasting }));
   run.after(lasting, () => {
@@ -63,8 +63,8 @@ function cutOffLeader(story: RaftStory, run: RunFollower, node: NodeId, options:
 }
 
 /**
- * Two moments that random faults rarely hit: rival candidates restart before they hear from each
- * other, and a candidate gets its votes only after it has started its next election.
+ * Sets up two cases that random faults rarely hit: rival candidates restart before they hear from
+ * each other, and a candidate gets its votes only after it has started its next election.
  */
 async function disruptElection(story: RaftStory, crashes: boolean): Promise<void> {
   const { nemesis, serverIds } = story;
@@ -101,7 +101,7 @@ async function disruptElection(story: RaftStory, crashes: boolean): Promise<void
   await story.sleep(20);
 }
 
-/** One round of a chase. Adds the terms that had a leader to `led`, and returns its dice. */
+/** Runs one round of a chase and returns its dice. Adds each term that had a leader to `led`. */
 async function chaseOnce(
   story: RaftStory,
   options: ChaseOptions,
@@ -145,10 +145,10 @@ async function chaseOnce(
 }
 
 /**
- * Cuts off each new leader soon after its election, harms servers right after each kind of message
- * and save, and delivers late copies at new terms and snapshots. Each run draws how much of each,
- * and most runs then outlast every timeout of a call or of an election. Resolves with the number of
- * terms that had a leader. Some faults may still be in force.
+ * Cuts off each new leader soon after its election, injects faults right after each kind of message
+ * and save, and delivers stale duplicates after new terms and snapshots. The mix varies by seed.
+ * Most runs then add an outage longer than the RPC timeout or the election timeout. Returns the
+ * number of terms that had a leader. Some faults may still be active.
  */
 export async function chaseCluster(story: RaftStory, options: ChaseOptions): Promise<number> {
   const { crashes = true } = options;

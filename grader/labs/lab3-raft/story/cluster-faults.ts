@@ -1,4 +1,4 @@
-/** Faults that fit a cluster: what a swarm or a storm does not know of. */
+/** Raft-specific faults that supplement the generic swarm and storm fault plans. */
 import {
   SWARM_KINDS,
   drawUniform,
@@ -12,13 +12,13 @@ import {
 import { isNthSeed } from '../../../kit/wide/index.ts';
 import type { RaftStory } from './raft-story.ts';
 
-/** What a swarm may do, but for some. */
+/** Returns every kind of swarm fault except the given ones. */
 export const allKindsExcept = (...not: readonly SwarmKind[]): readonly SwarmKind[] =>
   SWARM_KINDS.filter((kind) => !not.includes(kind));
 
 const DELAY_COUNT = 12;
 
-/** A part of the replies comes late, each by one of a few times, drawn for its call. */
+/** Delays a fraction `part` of all replies, each by a random time from `least` to `most` ms. */
 export function delayReplies(
   { seed, nemesis }: RaftStory,
   part = 2 / 3,
@@ -33,7 +33,7 @@ export function delayReplies(
   }
 }
 
-/** Nothing but a few datagrams of those that are sent by then is late. */
+/** Plans long delays for one to five of the datagrams sent before `until`. */
 export function planLateDatagrams(dice: Dice, nodes: readonly NodeId[], until: Millis): FaultPlan {
   return Array.from({ length: dice.integer(1, 5) }, (_, i) => {
     const [from = '', to = ''] = dice.shuffled(nodes);
@@ -43,7 +43,7 @@ export function planLateDatagrams(dice: Dice, nodes: readonly NodeId[], until: M
   });
 }
 
-/** Cuts off whoever leads, again and again, or has it stand still. */
+/** Repeatedly isolates or pauses the current leader. */
 export async function disruptLeadersUntil(story: RaftStory, until: Millis): Promise<void> {
   const { nemesis, dice } = story;
   while (story.now() < until) {
@@ -72,7 +72,10 @@ export async function replaceLeader(story: RaftStory): Promise<boolean> {
   return next !== undefined;
 }
 
-/** Crashes servers that have just answered, and cuts off some that have just begun to lead. */
+/**
+ * Sets up `count` faults. Each one either crashes a server right after it replies, or isolates it
+ * right after it sends one of its first AppendEntries requests.
+ */
 export function planTriggeredFaults({ nemesis, dice, serverIds }: RaftStory, count: number): void {
   for (let i = 0; i < count; i++) {
     const node = dice.pick(serverIds);

@@ -1,4 +1,4 @@
-/** What the disks of a cluster hold: what a crash at this instant would leave. */
+/** Helpers that inspect the servers' durable state, which is what would survive a crash. */
 import type { DatagramFilter, NodeId, Plain } from '#harness';
 import type { Index, LogCell, Snapshot } from '../../../../labs/lab3-raft/types.ts';
 import { diskAfterSave, EMPTY_DISK, type Position } from '../rules/facts/server-disk.ts';
@@ -9,23 +9,26 @@ function readCell<T>({ world }: RaftStory, id: NodeId, name: string): Partial<T>
   return (typeof value === 'object' ? (value ?? {}) : {}) as Partial<T>;
 }
 
-/** The last index that a log on disk has; 0 if it has none. */
+/** The last index in a server's saved log, or 0 if there is none. */
 export function lastIndexOnDisk(story: RaftStory, id: NodeId): Index {
   const { lastIncludedIndex = 0, entries = [] } = readCell<LogCell>(story, id, 'log');
   return lastIncludedIndex + entries.length;
 }
 
-/** The last entry that a new life would have. The snapshot may be ahead of the log. */
+/** The last log position that a restart would recover. The snapshot may be ahead of the log. */
 export const lastPositionOnDisk = ({ world }: RaftStory, id: NodeId): Position =>
   diskAfterSave(EMPTY_DISK, world.cellsOnDisk(id)).view.lastPosition;
 
-/** Whether the log on a disk has an entry with this command. */
+/** Whether a server's saved log contains `command`. */
 export function hasCommandOnDisk(story: RaftStory, id: NodeId, command: string): boolean {
   const { entries = [] } = readCell<LogCell>(story, id, 'log');
   return entries.some((entry) => entry.command === command);
 }
 
-/** Proposes a command to the first of `holders`, and drops `lost` until they all have saved it. */
+/**
+ * Proposes a new command to the first of `holders`, and returns the command. Drops messages that
+ * match `lost` until all holders have saved it.
+ */
 export async function proposeOnlyTo(
   story: RaftStory,
   holders: readonly [NodeId, ...NodeId[]],
@@ -38,7 +41,7 @@ export async function proposeOnlyTo(
   return command;
 }
 
-/** How far the snapshot on a disk goes; 0 if there is none. */
+/** The last index that a server's saved snapshot covers, or 0 if there is none. */
 export function snapshotIndexOnDisk(story: RaftStory, id: NodeId): Index {
   return readCell<Snapshot>(story, id, 'snapshot').lastIncludedIndex ?? 0;
 }

@@ -1,6 +1,6 @@
 /**
- * Ends every scenario: the servers must elect a leader, catch up with it, and agree on a new
- * command. The waits here outlast the limits of the rules, which report any failure.
+ * The final check of a scenario: the servers must elect a leader, catch up with it, and agree on a
+ * new command. Failures are reported by the rules, so the timeouts here are longer than theirs.
  */
 import type { Millis, NodeId } from '#harness';
 import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
@@ -17,7 +17,7 @@ const MAX_WAIT: Millis = 40_000;
 /** Time for delayed messages to arrive, and for a leader that was cut off to find out. */
 const SETTLING_TIME: Millis = 300;
 const CATCH_UP_TIME: Millis = 2000;
-/** Longer than `read-ends` allows. */
+/** Longer than the `read-ends` rule's time limit for a read. */
 const READ_TIME: Millis = 750;
 
 export async function runFinalCheck(story: RaftStory, scenario: Scenario): Promise<void> {
@@ -27,9 +27,9 @@ export async function runFinalCheck(story: RaftStory, scenario: Scenario): Promi
   stopFaults(story, step);
   if (findAvailable(story).length <= story.members().length / 2) return checkTimers(story);
   const isTimerSeed = scenario.shape === 'swarm' && seedNumber(story) % 5 === 4;
-  const hasPuppets = story.members().length > story.serverIds.length; // They now fall silent.
+  const hasPuppets = story.members().length > story.serverIds.length; // Puppets are silent now.
   if ((isTimerSeed || hasPuppets) && step >= 'A3') await checkTimers(story);
-  // Rejoining takes step A3, and step D2 if the leader compacts its log.
+  // Rejoining requires step A3, and also step D2 if the leader compacts its log.
   if (endsWithBareMajority(story, scenario) && step !== 'A2' && step !== 'D1')
     await checkBareMajority(story, scenario);
   else await checkAgreement(story, scenario, SETTLING_TIME);
@@ -37,7 +37,7 @@ export async function runFinalCheck(story: RaftStory, scenario: Scenario): Promi
   if (story.now() < readsEndAt) await story.sleep(readsEndAt - story.now());
 }
 
-/** A server stays away if its return would require a later step. */
+/** Ends all faults, except crashes and isolations that only a later step can recover from. */
 function stopFaults({ world, nemesis }: RaftStory, step: string): void {
   for (const fault of world.faultsInForce)
     if (fault.kind === 'crash' ? !survivesRestart(step) : fault.kind === 'isolate' && step < 'A3')
@@ -54,7 +54,10 @@ function findAvailable(story: RaftStory): NodeId[] {
   return story.members().filter((id) => story.isUp(id) && !isolated.includes(id));
 }
 
-/** Isolates every server until it sends a request, so that no message can restart a dead timer. */
+/**
+ * Isolates all servers until each has sent a request. This exposes a stopped timer, which an
+ * incoming message might otherwise restart.
+ */
 async function checkTimers(story: RaftStory): Promise<void> {
   const { world } = story;
   if (story.hasMembership) return; // A server may not know yet that it is a member.
@@ -98,7 +101,7 @@ async function checkAgreement(story: RaftStory, scenario: Scenario, settle = 0):
   }
 }
 
-/** A new command would hide a leader that never repairs an idle follower. */
+/** Waits without proposing, since a command would mask a leader that ignores idle followers. */
 async function waitForCatchUp(story: RaftStory, leader: NodeId): Promise<void> {
   const [servers, index] = [findAvailable(story), story.lastApplied(leader)];
   const isOver = (): boolean => story.isApplied(index, servers) || !story.isLeader(leader);
@@ -124,7 +127,7 @@ async function replicateCommand(story: RaftStory, leader: NodeId, step: string):
 const read = (story: RaftStory, leader: NodeId): Promise<unknown> =>
   Promise.race([readFrom(story, leader), story.sleep(READ_TIME)]);
 
-/** Returns false if this run has no further disturbance. */
+/** Replays old requests or restarts a server. Returns false if this run does neither. */
 async function disturbOnceMore(story: RaftStory, scenario: Scenario): Promise<boolean> {
   const disturbance = varyLastDisturbance(story, scenario);
   if (disturbance === 'none') return false;

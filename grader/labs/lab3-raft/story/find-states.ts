@@ -1,17 +1,20 @@
-/** The state in question is the term and the vote for a rule of part A, and otherwise the log. */
+/**
+ * Selects the saved state that a failure report shows: the term and vote for election rules, and
+ * the log and snapshot for the others.
+ */
 import type { Cells } from '#harness';
 import { isNamedIn, type FindStates } from '../../../kit/state-changes.ts';
 import { isDeepEqual } from '../../../kit/values.ts';
 import { labels } from './labels.ts';
 
-/** Rules of elections that compare logs. */
+/** Matches the election rules that compare logs. */
 const ABOUT_LOGS = /up-to-date|candidate-log/;
 
 const NOT_ABOUT_DISK: ReadonlySet<string> = new Set(['wire-format', 'refuses-while-led']);
 
 export const findStates: FindStates = ({ rule, violation }) => {
   const { id, from, judgesSpeed, explainsVacuous } = rule;
-  // Timers and budgets are not on a disk.
+  // Saved state doesn't help explain a timing or budget violation.
   if ((judgesSpeed && id !== 'makes-progress') || NOT_ABOUT_DISK.has(id) || explainsVacuous)
     return [];
   const isElection = /^(A|E1)/.test(from) && !ABOUT_LOGS.test(id);

@@ -4,7 +4,7 @@ import { guardLabels } from '../../../kit/guard-labels.ts';
 import type { ReplyBody, RequestBody } from '../rules/wire/wire.ts';
 import { parseReply, parseRequest } from './wire.ts';
 
-/** An index with its term: `4/t2`. */
+/** Formats an index and its term, such as `4/t2`. */
 const formatPosition = (index: number, term: number): string => `${index}/t${term}`;
 
 function describeRequest({ method, args }: RequestBody, name: string = method): string {
@@ -22,7 +22,7 @@ function describeRequest({ method, args }: RequestBody, name: string = method): 
   }
 }
 
-/** Below 0 is another way to say nothing. */
+/** A negative value also means "no hint". */
 const isHint = (value: number | undefined): boolean => value !== undefined && value >= 0;
 
 function describeReply({ method, reply }: ReplyBody): string {
@@ -43,7 +43,7 @@ function describeReply({ method, reply }: ReplyBody): string {
   }
 }
 
-/** A PreVote has the fields of a RequestVote, and gets the same label. */
+/** A PreVote has the same fields as a RequestVote, so it is formatted the same way. */
 function describePreVote(message: Plain): string | undefined {
   if (!isFields(message) || message['method'] !== 'PreVote') return undefined;
   const vote = { ...message, method: 'RequestVote' };
@@ -52,7 +52,7 @@ function describePreVote(message: Plain): string | undefined {
   return reply && `pre-vote ${describeReply(reply)}`;
 }
 
-/** A message in a few words. */
+/** Returns a short label for a message. */
 function describe(message: Plain): string {
   const request = parseRequest(message);
   if (request) return describeRequest(request);
@@ -66,11 +66,11 @@ function describeRefusal(message: Plain): string | undefined {
   return body?.method === 'AppendEntries' && !body.reply.success ? 'success: false' : undefined;
 }
 
-/** `propose x7`. */
+/** Formats a call from the service, such as `propose x7`. */
 const describeCall = (name: string, args: readonly Plain[]): string =>
   [name, ...args.map((arg) => shorten(arg))].join(' ');
 
-/** What it is told: `index 7 in term 2`, or whatever else came. */
+/** Formats a call's return value, such as `index 7 in term 2`. */
 function describeAnswer(name: string, value: Plain): string {
   if (name === 'snapshot') return 'done';
   if (name !== 'propose' && name !== 'changeServers') return shorten(value);
@@ -81,12 +81,12 @@ function describeAnswer(name: string, value: Plain): string {
     : `index ${index} in term ${term}`;
 }
 
-/** Of longer logs the last so many entries are said. */
+/** Longer logs are abbreviated to their last few entries. */
 const MAX_SHOWN_ENTRIES = 4;
 
 /**
- * `x1/t1 x2/t1 x3/t2`; of a long log the end, behind an index: `…6 x7/t3`; of one that is trimmed,
- * first what its snapshot covers: `(5) …6 x7/t3`.
+ * Formats a log as `x1/t1 x2/t1 x3/t2`. In `(5) …6 x7/t3`, the snapshot covers the log up to index
+ * 5, and the entries up to index 6 are omitted.
  */
 function describeLog({ lastIncludedIndex, entries }: LogCell): string {
   const shown = entries
@@ -98,7 +98,7 @@ function describeLog({ lastIncludedIndex, entries }: LogCell): string {
   return [...covered, ...left, ...shown].join(' ') || 'empty';
 }
 
-/** What a program saves may be anything. */
+/** A program can save any value, so check the shape before formatting it. */
 const isLog = (cell: Plain): boolean =>
   Array.isArray((cell as Partial<LogCell> | null)?.entries) &&
   (cell as unknown as LogCell).entries.every(
@@ -122,14 +122,14 @@ const CELLS: readonly string[] = [
   'log',
 ] satisfies readonly (keyof RaftCells)[];
 
-/** What is on the disk afterwards, of all that was saved: `term 2, vote n1, log x1/t1`. */
+/** Formats the values written by a save, such as `term 2, vote n1, log x1/t1`. */
 const describeSave: NonNullable<TimelineLabels['describeSave']> = (_before, cells) =>
   Object.entries(cells)
     .toSorted(([a], [b]) => CELLS.indexOf(a) - CELLS.indexOf(b))
     .map(([name, cell]) => describeCell(name, cell))
     .join(', ');
 
-/** `applies 7: x7`, `restores up to 7/t2`: what has reached the service. */
+/** Formats a call to the state machine, such as `applies 7: x7` or `restores up to 7/t2`. */
 function describeProbe(name: string, data: Plain): string | undefined {
   if (name === 'apply') {
     const { index, command } = data as { index: number; command: Plain };

@@ -1,4 +1,4 @@
-/** Outages that last longer than a call waits for its reply. */
+/** Outages that last longer than the RPC timeout or the election timeout. */
 import type { FaultKind, Millis, NodeId } from '#harness';
 import { drawDuration } from '../../../kit/wide/index.ts';
 import type { RaftStory } from './raft-story.ts';
@@ -6,7 +6,7 @@ import type { RaftStory } from './raft-story.ts';
 /** `env.rpc.call` gives up after 7 s, even on a slow clock. */
 const LONGER_THAN_A_CALL: Millis = 7500;
 
-/** All servers stand still, so every call without a reply ends. This costs almost no events. */
+/** Pauses all servers until every pending RPC times out. This is very cheap to simulate. */
 export async function outlastTimeouts(story: RaftStory): Promise<void> {
   const lasting = drawDuration(story.dice, LONGER_THAN_A_CALL, 180_000);
   story.note(`All servers are paused for ${Math.round(lasting / 1000)} s.`);
@@ -15,13 +15,13 @@ export async function outlastTimeouts(story: RaftStory): Promise<void> {
   await story.sleep(lasting + story.dice.between(1, 300));
 }
 
-/** Each server is alone for longer than the longest timeout, so each timer must run out. */
+/** Isolates every server for longer than the maximum election timeout. */
 export async function isolateAll(story: RaftStory): Promise<void> {
   for (const node of story.serverIds) story.nemesis.isolate(node);
   await story.sleep(story.dice.between(1300, 1800));
 }
 
-/** Keeps a server away while `meanwhile` runs, and then for longer than a call waits. */
+/** Applies `fault` while `meanwhile` runs, and then for longer than the RPC timeout. */
 export async function keepAway(
   story: RaftStory,
   fault: FaultKind & { readonly node: NodeId },

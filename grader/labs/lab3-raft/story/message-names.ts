@@ -13,7 +13,10 @@ function nameRequest({ method, args }: RequestBody): string {
   }
 }
 
-/** `AppendEntries t2 5+1`, and its reply by the same name: whatever number the call has. */
+/**
+ * Names messages by content, so that names don't depend on call numbers. For example, the reply to
+ * `AppendEntries t2 5+1` is `re AppendEntries t2 5+1`.
+ */
 export function createMessageNamer(): NameMessage {
   const calls = new Map<number, string>();
   return (message, from, to) => {

@@ -1,12 +1,12 @@
 import type { Millis } from '#harness';
 import type { RaftStory } from './raft-story.ts';
 
-/** Longer than rules let a calm cluster take, so that it is they who say what went wrong. */
+/** Longer than the rules allow a healthy cluster to take, so that a rule reports the failure. */
 const PATIENCE: Millis = 1600;
 
 /**
- * Proposes so many commands, each when all that are up have applied the last. False as soon as one
- * is not taken, or not applied.
+ * Proposes `count` commands, waiting for all running servers to apply each one before the next.
+ * Returns false as soon as a command isn't accepted or applied in time.
  */
 export async function proposeSequentially(
   story: RaftStory,

@@ -1,6 +1,6 @@
 /**
- * The servers other than n1, played as correct ones could behave: they elect and replicate by a
- * majority of their own, and whatever they have said reaches n1 late, twice or never.
+ * Simulates n2 to n5 as correct Raft servers. They form a majority without n1, so they elect
+ * leaders and commit on their own. Their messages may reach n1 late, repeatedly or not at all.
  */
 import type { NodeId } from '#harness';
 import type { Index, Term } from '../../../../labs/lab3-raft/types.ts';
@@ -8,10 +8,10 @@ import { PuppetLeader, repeatTerm, type LogTerms } from './puppet-leader.ts';
 import type { RaftStory } from './raft-story.ts';
 
 const SERVERS: readonly NodeId[] = ['n2', 'n3', 'n4', 'n5'];
-/** A majority of five, n1 not needed. */
+/** A majority of the five servers, which the puppets can reach without n1. */
 const MAJORITY = 3;
 
-/** A leader with what it knows: how far its followers have come, and what is committed. */
+/** A puppet leader and its replication state for one term. */
 type PuppetLeadership = {
   leader: PuppetLeader;
   matchIndex: Map<NodeId, Index>;
@@ -26,7 +26,7 @@ const isNewerLog = (one: LogTerms, other: LogTerms): boolean => {
 export class PuppetCluster {
   readonly #story: RaftStory;
   readonly #logs = new Map<NodeId, LogTerms>(SERVERS.map((id) => [id, []]));
-  /** The newest term that each has heard of. */
+  /** The current term of each puppet. */
   readonly #terms = new Map<NodeId, Term>();
   readonly #leaderships: PuppetLeadership[] = [];
   #committed: Index = 0;
@@ -46,7 +46,7 @@ export class PuppetCluster {
     return this.#logs.get(id) ?? [];
   }
 
-  /** Three of them elect the one whose log is the newest of theirs; often without the leader. */
+  /** Picks three voters, often without the leader, and elects the most up-to-date of them. */
   #elect(): void {
     const { dice } = this.#story;
     const last = this.#leaderships.at(-1)?.leader;
@@ -87,7 +87,7 @@ export class PuppetCluster {
     return this.#leaderships.filter(({ leader: { id, term } }) => this.#terms.get(id) === term);
   }
 
-  /** One of the things that happen in a cluster: somebody is elected, proposes, or replicates. */
+  /** Randomly elects a leader, appends entries, or replicates the leader's log to a puppet. */
   doRandomStep(): void {
     const { dice } = this.#story;
     if (dice.chance(0.15)) this.#elect();
@@ -96,7 +96,7 @@ export class PuppetCluster {
     else this.#replicate(dice.pick(SERVERS));
   }
 
-  /** One that leads, or has led, sends n1 some of its log; now and then it takes a slow way. */
+  /** Sends n1 a random slice of a current or former leader's log, sometimes with a long delay. */
   sendToServer(): void {
     const { dice } = this.#story;
     const { leader, commitIndex } = dice.chance(0.7)
@@ -108,7 +108,10 @@ export class PuppetCluster {
     leader.appendLate(after, prev, dice.integer(0, dice.pick([1, 4, 100])), commitIndex);
   }
 
-  /** A last leader makes an entry, commits it, and sends n1 all that it has. Gives its index. */
+  /**
+   * Elects a final leader, which commits a new entry and sends n1 its whole log. Returns the commit
+   * index.
+   */
   async commitAndSendAll(): Promise<Index> {
     this.#elect();
     this.#append(this.#leadership, 1);

@@ -1,6 +1,7 @@
 /**
- * A leader that the storyteller plays, and plays honestly: what it says, a right leader could.
- * A scenario that makes one must be sure that such a leader can have been elected.
+ * A leader scripted by the scenario. It sends only messages that a correct leader could send,
+ * provided that a server with its term and log could have been elected. The scenario must ensure
+ * that.
  */
 import type { Millis, NodeId } from '#harness';
 import type {
@@ -12,14 +13,14 @@ import type {
 } from '../../../../labs/lab3-raft/types.ts';
 import type { RaftStory } from './raft-story.ts';
 
-/** A log by the terms of its entries. No two entries have one index and one term (§5.3). */
+/** A log, given as the terms of its entries. An index and a term identify an entry (§5.3). */
 export type LogTerms = readonly Term[];
 
-/** So many entries of one term. */
+/** Returns `count` entries with the same term. */
 export const repeatTerm = (count: number, term: Term): LogTerms =>
   Array.from({ length: count }, () => term);
 
-/** Of two leaders, every second place has the same command: its client has asked them both. */
+/** At even indexes, all leaders have the same command, as if a client had retried it with each. */
 const commandAt = (index: Index, term: Term): string =>
   index % 2 === 0 ? `x${index}` : `x${index}.${term}`;
 
@@ -51,33 +52,33 @@ export class PuppetLeader {
   }
 
   /**
-   * Sends n1 so many entries that follow on `prev`: a heartbeat, if none. Gives what n1 says to it;
-   * undefined if it says nothing.
+   * Sends n1 up to `count` entries after index `prev`, or a heartbeat if `count` is 0. Returns the
+   * reply's `success` field, or undefined on timeout.
    */
   async append(prev: Index, count: number, commit: Index = 0): Promise<boolean | undefined> {
     const puppet = this.#story.puppet(this.id);
     return (await puppet.appendEntries('n1', this.#args(prev, count, commit)))?.success;
   }
 
-  /** The same, on a slow way: it arrives so much later, and what is sent meanwhile overtakes it. */
+  /** Like `append`, but the request arrives `after` ms later, and the reply is ignored. */
   appendLate(after: Millis, prev: Index, count: number, commit: Index = 0): void {
     const args = this.#args(prev, count, commit);
     this.#story.puppet(this.id).sendRequest('n1', 'AppendEntries', args, after);
   }
 
-  /** Whether n1 has on its disk the first so many entries of this log, and nothing else. */
+  /** Whether the terms in n1's saved log are exactly the first `upTo` terms of this log. */
   isFollowed(upTo: Index = this.log.length): boolean {
     return String(logTermsOnDisk(this.#story)) === String(this.log.slice(0, upTo));
   }
 }
 
-/** What n1 has on its disk. */
+/** Returns the terms of the entries in n1's saved log. */
 export function logTermsOnDisk({ world }: RaftStory): LogTerms {
   const cell = world.cellsOnDisk('n1')['log'] as LogCell | undefined;
   return (cell?.entries ?? []).map(({ term }) => term);
 }
 
-/** n1 runs the program, in a cluster of so many servers; the others are played. */
+/** Starts a cluster in which n1 runs the program and all other servers are puppets. */
 export function startWithPuppets(story: RaftStory, servers = 5): void {
   const puppets = Array.from({ length: servers - 1 }, (_, i) => `n${i + 2}`);
   story.startServers(servers, { puppets });

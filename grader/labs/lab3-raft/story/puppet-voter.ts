@@ -2,7 +2,7 @@ import type { NodeId } from '#harness';
 import type { Term } from '../../../../labs/lab3-raft/types.ts';
 import type { Puppet } from './puppet.ts';
 
-/** A puppet that answers as Figure 2 says, with a log that is empty. */
+/** A puppet with an empty log that follows Figure 2's rules for terms and votes. */
 export class PuppetVoter {
   readonly puppet: Puppet;
   term: Term = 0;
@@ -28,7 +28,7 @@ export class PuppetVoter {
     this.#votedFor = null;
   }
 
-  /** It has campaigned, so many times, and nobody has heard of it yet. */
+  /** Advances the term as if the puppet had started `times` elections that nobody noticed. */
   skipTerms(times: number): void {
     this.term += times;
     this.#votedFor = this.puppet.id;

@@ -4,11 +4,11 @@ import type { RaftCells } from '../../../../labs/lab3-raft/types.ts';
 import { isFromLeader, messageTerm } from './wire.ts';
 
 /**
- * What a server of a real cluster shows of itself: on the wire, on its disk, and of what reaches
- * the service. No program is asked, so it fits every program, and the servers of later labs.
+ * Derives the status of a server in a real cluster from its messages, disk and applied entries. It
+ * never calls the program, so it works with any implementation, including those of later labs.
  */
 export function createServerView(group: string, servers: readonly NodeId[]): NodeView {
-  /** The last term in which it sent what only a leader sends. */
+  /** The last term in which the server sent an AppendEntries or InstallSnapshot request. */
   let ledTerm = 0;
   let applied = 0;
   const observeProbe = ({ name, data }: EventOf<'probe'>): void => {

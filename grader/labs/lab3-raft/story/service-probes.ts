@@ -1,14 +1,14 @@
 import type { LifeHandle } from '#harness';
 import type { Command, Index, Snapshot } from '../../../../labs/lab3-raft/types.ts';
 
-/** Rules compute with these values. The error names the line of the program that passes them. */
+/** The rules need numbers. Throwing here makes the error point to the program's faulty call. */
 function assertNumber(call: string, name: string, value: unknown): void {
   if (typeof value === 'number') return;
   const type = value === null ? 'null' : typeof value;
   throw new TypeError(`machine.${call} wants a number for \`${name}\`, not ${type}`);
 }
 
-/** Tells the monitors what reaches the service above a Raft. */
+/** Returns callbacks that report each applied entry and restored snapshot to the monitors. */
 export const createServiceProbes = (life: LifeHandle) => ({
   applied: Object.freeze((index: Index, command: Command): void => {
     assertNumber('apply', 'index', index);

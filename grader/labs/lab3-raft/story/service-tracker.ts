@@ -2,19 +2,19 @@ import type { NodeId, TraceEvent, World } from '#harness';
 import type { Command, Index } from '../../../../labs/lab3-raft/types.ts';
 import { isConfiguration } from '../rules/facts/configurations.ts';
 
-/** How far the service of one life has come, and which index a command had there. */
+/** A service's last applied index, and the index of each command it applied. Reset on restart. */
 type ServiceProgress = { applied: Index; readonly places: Map<string, Index> };
 
 const createProgress = (): ServiceProgress => ({ applied: 0, places: new Map() });
 
-/** What has reached the services above Raft. Commands are known by their text. */
+/** Tracks what each server's state machine has applied. Only string commands can be looked up. */
 export class ServiceTracker {
   readonly #world: World;
   readonly #services = new Map<NodeId, ServiceProgress>();
-  /** Where a command was first applied: a service that was restored beyond it has it too. */
+  /** The index at which each command was first applied, to tell whether a snapshot includes it. */
   readonly #places = new Map<string, Index>();
   #changed: { index: Index; servers?: readonly NodeId[] } = { index: 0 };
-  /** Without membership, a command that looks like a configuration is a command like any other. */
+  /** Commands that look like configurations are ordinary commands unless this is true. */
   #hasMembership = false;
 
   constructor(world: World) {
@@ -43,18 +43,18 @@ export class ServiceTracker {
     if (!this.#places.has(command)) this.#places.set(command, index);
   }
 
-  /** The newest configuration that any service has been told of. */
+  /** The newest configuration that any server has applied. */
   get configuration(): readonly NodeId[] | undefined {
     return this.#changed.servers;
   }
 
-  /** How far the service of a server's present life has come; 0 if the server is down. */
+  /** The last index that a server has applied since it started, or 0 if it is down. */
   lastApplied(node: NodeId): Index {
     const up = this.#world.nodes.get(node)?.life !== undefined;
     return up ? (this.#services.get(node)?.applied ?? 0) : 0;
   }
 
-  /** Whether the state of a server's service comes of a command, or of all up to an index. */
+  /** Whether a server has applied a command or index, either directly or through a snapshot. */
   hasApplied(node: NodeId, what: string | Index): boolean {
     if (typeof what === 'number') return this.lastApplied(node) >= what;
     if (this.lastApplied(node) === 0) return false;

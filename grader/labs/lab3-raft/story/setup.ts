@@ -1,4 +1,4 @@
-/** What varies by seed in Lab 3. None of it is in `RaftStory`, which Labs 4 and 5 extend. */
+/** Lab 3's per-seed variations. They are kept out of `RaftStory`, which Labs 4 and 5 extend. */
 import { createDice, type Intervention, type RpcMessage } from '#harness';
 import { isFields } from '../../../kit/values.ts';
 import { hasFinalCheck, lastStepOf, type Scenario } from '../../../kit/scenario.ts';
@@ -6,7 +6,7 @@ import type { RaftStory } from './raft-story.ts';
 
 const MAX_COPIES = 12;
 
-/** For scenarios that work with any number of servers. */
+/** Picks a cluster size by seed, for scenarios that work with any number of servers. */
 export const varyClusterSize = (story: RaftStory): number =>
   story.vary('cluster size', [3, 2, 4, 3, 5]);
 
@@ -15,7 +15,7 @@ export const varyBacklog = (story: RaftStory): number => story.vary('backlog', [
 
 export type LastDisturbance = 'none' | 'late repeats' | 'restart' | 'snapshot and restart';
 
-/** Whether a restarted server must recover everything that it can have saved by this step. */
+/** Whether, at this step, a server must be able to recover all of its state after a restart. */
 export const survivesRestart = (step: string): boolean =>
   step === 'A4' || step.startsWith('C') || step >= 'D3';
 
@@ -37,7 +37,7 @@ export function varyLastDisturbance(story: RaftStory, scenario: Scenario): LastD
 
 const heldCopies = new WeakMap<RaftStory, Intervention[]>();
 
-/** In runs with late repeats, keeps copies of a few requests of each method from the whole run. */
+/** Keeps copies of a few requests of each method, if the final check is going to replay them. */
 export function copyRequests(story: RaftStory, scenario: Scenario): void {
   if (!hasFinalCheck(scenario)) return;
   const dice = createDice(story.seed, 'late repeats');

@@ -5,8 +5,8 @@ import { proposeSequentially } from './propose-sequentially.ts';
 import type { RaftStory } from './raft-story.ts';
 
 /**
- * A follower of three servers misses so many commands and a change of leader. Then it catches up on
- * the slowest network of the contract, where the next heartbeat leaves before a reply is back.
+ * Makes a follower in a three-server cluster miss `missed` commands and a leader change. It must
+ * then catch up on the slowest allowed network, where a round trip exceeds the heartbeat interval.
  */
 export async function catchUpSlowly(story: RaftStory, missed: number): Promise<void> {
   const { dice, nemesis } = story;
@@ -14,7 +14,7 @@ export async function catchUpSlowly(story: RaftStory, missed: number): Promise<v
   const leader = (await reachAgreement(story))?.leader;
   if (leader === undefined) return;
   const [node = '', next = ''] = dice.shuffled(story.otherServers(leader));
-  // With a slow clock it starts no election: on a slow network, that could take long by chance.
+  // Slow its clock so that it doesn't start an election, which could drag on in a slow network.
   nemesis.beginFault({ kind: 'skew', node, rate: 0.1 });
   await story.sleep(100);
   story.note(`${node} is cut off, and misses ${missed} commands.`);

@@ -1,6 +1,6 @@
 /**
- * n3 leads term 1, and the storyteller plays it: n1 and n2 run the program, and do not grow
- * impatient. What n3 says, a right leader could: it has trimmed its log, and knows little of n1.
+ * Scripts n3 as the leader of term 1, while n1 and n2 run the program with slow clocks. n3 acts
+ * like a correct leader that has compacted its log and doesn't know how far n1 has caught up.
  */
 import type { Millis, NodeId } from '#harness';
 import type {
@@ -17,14 +17,14 @@ import type { RaftStory } from './raft-story.ts';
 
 const LEADER = 'n3';
 const TERM = 1;
-/** Clocks of those that are to begin no election: with others, it lasts longer until they do. */
+/** Stretches the followers' election timeouts, so that they don't depose n3. */
 const SLOW_CLOCK_RATE = 0.6;
 
 export class SnapshotSender {
   readonly #story: RaftStory;
   readonly #entries: readonly Entry[];
 
-  /** `count`: how many entries n3 has. */
+  /** Starts the cluster, with `count` entries in n3's log. */
   constructor(story: RaftStory, count: Index) {
     this.#story = story;
     this.#entries = Array.from({ length: count }, () => ({
@@ -35,7 +35,6 @@ export class SnapshotSender {
       story.nemesis.beginFault({ kind: 'skew', node, rate: SLOW_CLOCK_RATE });
   }
 
-  /** The command at an index. */
   commandAt(index: Index): string {
     return String(this.#entries[index - 1]?.command);
   }
@@ -51,7 +50,7 @@ export class SnapshotSender {
     };
   }
 
-  /** Sends the entries behind `prev`, up to `last`. */
+  /** Sends the entries from index `prev + 1` through `last`. */
   append(
     to: NodeId,
     prev: Index,
@@ -61,7 +60,7 @@ export class SnapshotSender {
     return this.#story.puppet(LEADER).appendEntries(to, this.#appendArgs(prev, last, commit));
   }
 
-  /** Of all that n3 has, the state after an index, as the service of n2 finds it. */
+  /** Obtains a real snapshot at `index` by having n2 apply n3's log up to there and take one. */
   async takeSnapshotAt(index: Index): Promise<Snapshot | undefined> {
     await this.append('n2', 0, this.#entries.length, 0);
     await this.append('n2', this.#entries.length, this.#entries.length, index);
@@ -80,7 +79,7 @@ export class SnapshotSender {
     return this.#story.puppet(LEADER).call(to, 'InstallSnapshot', this.#installArgs(snapshot));
   }
 
-  /** A snapshot, and hard on its heels what follows it, all of it committed. */
+  /** Sends a snapshot, immediately followed by all later entries, marked as committed. */
   installAndAppend(to: NodeId, snapshot: Snapshot, after: Millis = 1): void {
     const last = this.#entries.length;
     const leader = this.#story.puppet(LEADER);

@@ -1,6 +1,6 @@
 /**
- * A walk draws a sequence of the moves of which each story has one: an election, commands that
- * reach only some servers, a snapshot, a restart. Each move waits until the cluster has made it.
+ * A walk is a random sequence of the moves used in scripted scenarios: elections, partial
+ * replication, snapshots and restarts. Each move waits until it has taken effect in the cluster.
  */
 import type { Dice, Intervention, Millis, NodeId, Plain } from '#harness';
 import { MAX_ENTRIES } from '../../../../labs/lab3-raft/types.ts';
@@ -16,13 +16,13 @@ import { lastPositionOnDisk, snapshotIndexOnDisk } from './disks.ts';
 import { SLOW_CLOCK_RATE, type RaftStory } from './raft-story.ts';
 import { parseReply } from './wire.ts';
 
-/** Three elections with the longest timeout: the first may only show a candidate its old term. */
+/** Allows three maximum election timeouts, since the first attempt may use an outdated term. */
 const MAX_ELECTION_MS: Millis = 3100;
 const MAX_MOVE_MS: Millis = 600;
-/** The moment at which a disk has a new snapshot, and still the old log. */
+/** The event after which a disk may have a new snapshot but still the old log. */
 const BETWEEN_TWO_SAVES = 'durable snapshot';
 
-/** One fault for each of some servers. */
+/** Applies one kind of fault to a changing set of servers. */
 class ServerFaults {
   readonly #faults = new Map<NodeId, OngoingFault>();
   readonly #begin: (id: NodeId) => OngoingFault;
@@ -45,7 +45,7 @@ class Walk {
   readonly #dice: Dice;
   readonly #majority: number;
   readonly #isolated: ServerFaults;
-  /** A server with a slow clock seldom starts an election that the walk has not drawn. */
+  /** Slow clocks make unplanned elections unlikely. */
   readonly #slowed: ServerFaults;
   readonly #copies: LateCopies;
   readonly #heldAcks: Intervention[] = [];
@@ -79,7 +79,7 @@ class Walk {
     this.#isolated.limitTo(this.#story.otherServers(...group));
   }
 
-  /** The other servers whose logs let them vote for this one. */
+  /** The other servers whose logs are no more up to date than the candidate's. */
   #findVoters(candidate: NodeId): NodeId[] {
     const last = (id: NodeId) => lastPositionOnDisk(this.#story, id);
     return this.#story
@@ -87,12 +87,12 @@ class Walk {
       .filter((id) => isUpToDate(last(candidate), last(id)));
   }
 
-  /** A server that can win an election does so, mostly with a bare majority. */
+  /** Elects a random server among those that can win, usually with a bare majority. */
   async elect(): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
     const canWin = (id: NodeId): boolean => this.#findVoters(id).length + 1 >= this.#majority;
     const able = story.serverIds.filter(canWin);
-    // If a server wins although another log is ahead, that log is left with a stale tail.
+    // Prefer a winner whose log is behind another server's, leaving that server with a stale tail.
     const behind = able.filter((id) => this.#findVoters(id).length + 1 < story.serverIds.length);
     const candidate = dice.pick(behind.length > 0 && dice.chance(0.8) ? behind : able);
     if (story.isLeader(candidate)) await this.restart([candidate]);
@@ -102,7 +102,7 @@ class Walk {
       this.leaders.push(candidate);
   }
 
-  /** The others have slow clocks and only reply, so no log changes meanwhile. */
+  /** Lets `candidate` campaign alone. The others can only reply, so they replicate nothing. */
   async #campaign(candidate: NodeId, isOver: () => boolean): Promise<boolean> {
     const from = this.#story.otherServers(candidate);
     this.#slowed.limitTo(from);
@@ -116,14 +116,14 @@ class Walk {
     await Promise.all(Array.from({ length: count }, () => this.#story.propose(leader)));
   }
 
-  /** The leader accepts commands that reach too few servers to be committed. */
+  /** Gives the leader commands that reach too few servers to be committed. */
   async leaveTail(leader: NodeId): Promise<void> {
     const count = this.#dice.integer(0, this.#majority - 2);
     const few = this.#dice.shuffled(this.#story.otherServers(leader)).slice(0, count);
     await this.replicate(leader, few, this.#dice.pick([1, 3, 5, 9]));
   }
 
-  /** The leader talks with its voters, with all servers, or with any of them. */
+  /** Replicates the leader's log to its voters, to all servers, or to a random subset. */
   async spread(leader: NodeId): Promise<void> {
     const dice = this.#dice;
     const others = this.#story.otherServers(leader);
@@ -133,7 +133,10 @@ class Walk {
     await this.replicate(leader, followers, count);
   }
 
-  /** It ends when the followers have saved the log, or have applied it, or mostly at a crash. */
+  /**
+   * Proposes `count` commands and waits until `followers` have saved them, and sometimes until they
+   * are applied. Usually stops early if a server crashes.
+   */
   async replicate(leader: NodeId, followers: readonly NodeId[], count: number): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
     this.#letTalk([leader, ...followers]);
@@ -151,14 +154,14 @@ class Walk {
       !story.isLeader(leader) || this.#crashed.length > firstCrash || (held?.count ?? 0) > 0;
     await story.until(() => isCutShort() || (!held && isDone()), MAX_MOVE_MS);
     held?.lift();
-    // Before a leader repairs its log, a restarted follower shows in an election what it has.
+    // Let a restarted follower campaign, which exposes its recovered log before it is repaired.
     const victim = this.#crashed[firstCrash];
     if (victim === undefined || victim === leader || dice.chance(0.3)) return;
     const term = story.highestTerm();
     await this.#campaign(victim, () => story.highestTerm() > term);
   }
 
-  /** The first reply that is no refusal arrives in a later move, perhaps in a later term. */
+  /** Holds acknowledgments until a later move releases them, possibly in a later term. */
   #holdAcks(from: readonly NodeId[]): Intervention {
     const where = (message: Plain): boolean => {
       const sent = parseReply(message);
@@ -171,7 +174,7 @@ class Walk {
     return held;
   }
 
-  /** A former leader may not know it yet. It gets commands, and meets one other server. */
+  /** Connects a former leader to one server and proposes to it. It may think it still leads. */
   async meetFormerLeader(leader: NodeId): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
     const former = this.leaders.findLast((id) => id !== leader) ?? leader;
@@ -180,7 +183,7 @@ class Walk {
     await story.sleep(dice.between(5, 30));
   }
 
-  /** Of these services, one takes a snapshot, or all that have something new. */
+  /** Takes a snapshot on one or all of the given servers that have newly applied entries. */
   async takeSnapshots(among: readonly NodeId[]): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
     const able = among.filter((id) => story.lastApplied(id) > snapshotIndexOnDisk(story, id));
@@ -199,7 +202,7 @@ class Walk {
     await this.#story.sleep(2);
   }
 
-  /** They arrive even at servers that are cut off. */
+  /** Releases stale duplicates and held acknowledgments, which reach even isolated servers. */
   async deliverOldMessages(): Promise<void> {
     this.#copies.release(this.#dice.integer(1, 8));
     for (const held of this.#heldAcks.splice(0)) held.release();
@@ -207,10 +210,10 @@ class Walk {
   }
 }
 
-/** Three servers are drawn most often: there, a few moves give each log another history. */
+/** Favors three servers, where a few moves are enough to make all the logs diverge. */
 const SIZES = [3, 3, 3, 3, 3, 3, 4, 5, 5];
 
-/** Starts a cluster, and resolves with the number of elections won. Some faults stay in force. */
+/** Starts a cluster, runs a walk, and returns the number of elections won. Leaves faults active. */
 export async function walkCluster(
   story: RaftStory,
   { snapshots }: { readonly snapshots: boolean },
@@ -233,7 +236,7 @@ export async function walkCluster(
       if (dice.chance(0.15)) await walk.restart([dice.pick(followers)]);
       if (dice.chance(0.1)) await walk.meetFormerLeader(leader);
     }
-    // At the end, all logs are repaired while crashes still follow the saves.
+    // The last term always repairs every log, while saves can still trigger crashes.
     const isLast = terms === 1;
     if (isLast || dice.chance(0.35)) {
       if (snapshots && dice.chance(0.4)) await walk.takeSnapshots([leader]);

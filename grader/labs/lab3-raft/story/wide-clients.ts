@@ -1,14 +1,14 @@
-/** Clusters, commands and snapshots from the whole range that the contract allows. */
+/** Generates cluster sizes, commands and snapshots across the range that the contract allows. */
 import { exponential, type Dice, type Millis, type NodeId, type Plain } from '#harness';
 import type { Application } from '../../../../labs/lab3-raft/node.ts';
 import { drawCount, drawDuration, drawValue, followRun } from '../../../kit/wide/index.ts';
 import type { RaftStory, ServerOptions } from './raft-story.ts';
 
-/** The limits of types.ts, less some bytes for quotes and for the state of the service. */
+/** Just under the size limits in types.ts, leaving room for quotes and the service's state. */
 const LARGEST_COMMAND = 'c'.repeat(3990);
 const LARGEST_BALLAST = 31_900;
 
-/** Small clusters are drawn more often: they cost less, and one fault means more in them. */
+/** Favors small clusters, which are cheaper to simulate and more sensitive to a single fault. */
 export const drawClusterSize = (dice: Dice): number => dice.pick([2, 3, 3, 3, 3, 4, 4, 5, 6, 7]);
 
 export function drawSnapshotOptions(dice: Dice): ServerOptions {
@@ -19,7 +19,7 @@ export function drawSnapshotOptions(dice: Dice): ServerOptions {
   };
 }
 
-/** Raft must not look into a command: it may be falsy, repeated, or look like Raft's own data. */
+/** Raft must treat commands as opaque, so some are falsy, repeated, or resemble its own data. */
 function drawCommand(story: RaftStory, dice: Dice): Plain {
   const kind = dice.uniform();
   if (kind < 0.55) return story.nextCommand();
@@ -30,15 +30,15 @@ function drawCommand(story: RaftStory, dice: Dice): Plain {
   return dice.pick([...lookalikes, ...configurations]);
 }
 
-/** Proposes so many commands of any kind to one server, at one instant. */
+/** Proposes `count` random commands to one server at the same instant. */
 export function proposeMany(story: RaftStory, at: NodeId, count: number, dice = story.dice): void {
   for (let n = 0; n < count && story.isUp(at); n++)
     void story.world.invoke(at, 'propose' satisfies keyof Application, drawCommand(story, dice));
 }
 
 /**
- * For some time, clients propose commands of any kind, with pauses of mean `gap`. In some
- * runs, one of them proposes up to 130 at once.
+ * Proposes small batches of random commands, `gap` ms apart on average. Some runs include one burst
+ * of up to 130 commands.
  */
 export function startWideTraffic(
   story: RaftStory,
@@ -58,7 +58,7 @@ export function startWideTraffic(
   run.after(0, propose);
 }
 
-/** Asks servers for their status: at any time, and right after a message of a newer term. */
+/** Calls `status` on servers at random times, and sometimes right after they save their term. */
 export function startStatusRequests(story: RaftStory, options: { readonly for: Millis }): void {
   const run = followRun(story, options);
   const ask = (id: NodeId): void => {

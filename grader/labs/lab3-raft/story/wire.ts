@@ -1,4 +1,4 @@
-/** Messages of this lab as a storyteller reads them: what calls carry, and how to pick them. */
+/** Parsers and filters for Raft messages. */
 import type { DatagramFilter, Plain, RpcMessage } from '#harness';
 import { matchMessages, type MessageFilter } from '../../../kit/match-messages.ts';
 import type { ArgumentsOf, Method, ReplyBody, ReplyOf, RequestBody } from '../rules/wire/wire.ts';
@@ -8,7 +8,7 @@ type WithCallNumber = { readonly call: number };
 const METHODS: readonly string[] = ['RequestVote', 'AppendEntries', 'InstallSnapshot'];
 const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null;
 
-/** A request of this lab; its fields are as its sender wrote them. */
+/** Returns the message if it is a Raft request. Doesn't validate the fields of its arguments. */
 export function parseRequest(message: Plain): (RequestBody & WithCallNumber) | undefined {
   const one = message as RpcMessage | null;
   const known = one?.kind === 'rpc' && METHODS.includes(one.method) && isObject(one.args);
@@ -28,19 +28,19 @@ export function parsePreVote(message: Plain): (WithCallNumber & { term: number }
   return { call: one.call, term: (one.args as ArgumentsOf<'RequestVote'>).term };
 }
 
-/** The term that a message carries, if it carries one. */
+/** Returns the term in a Raft request or reply, or undefined for any other message. */
 export function messageTerm(message: Plain): number | undefined {
   const said = parseRequest(message)?.args ?? parseReply(message)?.reply;
   return typeof said?.term === 'number' ? said.term : undefined;
 }
 
-/** Whether its sender says that it leads. */
+/** Whether the message is a request that only a leader sends. */
 export const isFromLeader = (message: Plain): boolean => {
   const method = parseRequest(message)?.method;
   return method === 'AppendEntries' || method === 'InstallSnapshot';
 };
 
-/** Matches the requests of one method; with `where`, those whose arguments are such. */
+/** Matches requests for `method`. Use `where` to filter by their arguments. */
 export const matchRequests = <M extends Method>(
   method: M,
   which: MessageFilter<ArgumentsOf<M>> = {},
@@ -55,7 +55,7 @@ export const matchRequests = <M extends Method>(
 export const matchEntries = (which: Omit<MessageFilter<never>, 'where'>): DatagramFilter =>
   matchRequests('AppendEntries', { ...which, where: ({ entries }) => entries.length > 0 });
 
-/** Matches the replies to one method; with `where`, those that say such a thing. */
+/** Matches replies to `method`. Use `where` to filter by their contents. */
 export const matchReplies = <M extends Method>(
   method: M,
   which: MessageFilter<ReplyOf<M>> = {},
