@@ -20,15 +20,15 @@ export default defineScenario({
     let votes = 0;
     story.note('A series of candidates ask n1 for its vote, each in a newer term.');
     for (let round = 0; round < 6; round++) {
-      const over = term;
+      const oldTerm = term;
       term += dice.integer(1, 3);
       const lastLogTerm = dice.integer(0, term - 1);
       const log = { lastLogTerm, lastLogIndex: lastLogTerm === 0 ? 0 : dice.integer(1, 9) };
       const [candidate = '', other = ''] = dice.shuffled(puppets);
       const reply = await story.puppet(candidate).requestVote('n1', { term, ...log });
       if (reply?.voteGranted) votes++;
-      if (over === 0) continue;
-      const old = await story.puppet(other).requestVote('n1', { term: over });
+      if (oldTerm === 0) continue;
+      const old = await story.puppet(other).requestVote('n1', { term: oldTerm });
       story.witness('old', old !== undefined);
     }
     story.witness('voted', votes === 6, `n1 was asked in 6 terms, and voted in ${votes}`);

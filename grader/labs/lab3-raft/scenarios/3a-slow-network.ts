@@ -1,7 +1,7 @@
 import { defineScenario, SLOW_NETWORK } from '#kit/lab3';
 
 /** Long enough for twelve failed elections with the longest allowed timeout. */
-const PATIENCE = 15_000;
+const MAX_WAIT = 15_000;
 
 export default defineScenario({
   steps: ['A2'],
@@ -20,14 +20,14 @@ export default defineScenario({
   async run(story) {
     story.startServers(3);
     story.world.declareCalm();
-    const leader = await story.waitForLeader({ within: PATIENCE });
+    const leader = await story.waitForLeader({ within: MAX_WAIT });
     const above = story.leaderTerm();
     await story.sleep(1000);
     if (leader === undefined) return;
     story.witness('kept', story.isLeader(leader) && story.leaderTerm() === above);
     story.nemesis.isolate(leader);
     story.world.declareCalm();
-    const next = await story.waitForLeader({ above, within: PATIENCE });
+    const next = await story.waitForLeader({ above, within: MAX_WAIT });
     story.witness('next', next !== undefined);
   },
 });

@@ -4,7 +4,7 @@ import { seedNumber } from '#kit/wide';
 /** The number of entries by which the logs diverge. */
 const MANY = 60;
 
-async function proposals(story: RaftStory, at: string, count: number): Promise<void> {
+async function proposeBatch(story: RaftStory, at: string, count: number): Promise<void> {
   await Promise.all(Array.from({ length: count }, () => story.propose(at)));
 }
 
@@ -36,13 +36,13 @@ export default defineScenario({
     );
     const term = story.leaderTerm();
     nemesis.beginFault({ kind: 'halves', groups: [[old, friend], others] });
-    await proposals(story, old, own);
+    await proposeBatch(story, old, own);
     await story.until(() => lastIndexOnDisk(story, friend) > own, 2000);
     const theirs = lastIndexOnDisk(story, friend);
 
     const leader = await story.waitForLeader({ above: term, among: others });
     story.note(`${leader} leads the others, and accepts the same number of commands.`);
-    if (leader !== undefined) await proposals(story, leader, MANY);
+    if (leader !== undefined) await proposeBatch(story, leader, MANY);
     await reachAgreement(story, 3);
     const apart = story.isAppliedBy(MANY, 3) && !story.isAppliedBy(MANY, 4);
     story.witness('parted', apart && theirs > MANY);

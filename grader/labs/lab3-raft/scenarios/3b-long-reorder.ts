@@ -24,13 +24,13 @@ export default defineScenario({
   },
   async run(story) {
     const { dice, nemesis } = story;
-    const youngest = new Map<string, number>();
+    const newestCall = new Map<string, number>();
     story.on('deliver', ({ node, from, message }) => {
       const call = parseReply(message)?.call;
       if (call === undefined) return;
-      const before = youngest.get(`${from} ${node}`) ?? call;
+      const before = newestCall.get(`${from} ${node}`) ?? call;
       story.witness('late', call < before - LATE);
-      youngest.set(`${from} ${node}`, Math.max(call, before));
+      newestCall.set(`${from} ${node}`, Math.max(call, before));
     });
     story.startServers(dice.pick([3, 5]));
     nemesis.makeUnreliable();

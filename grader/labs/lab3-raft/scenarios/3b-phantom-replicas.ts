@@ -11,34 +11,37 @@ import {
 type Five = readonly [NodeId, NodeId, NodeId, NodeId, NodeId];
 
 /** Proposes commands to s1, and waits until s2 has saved them. */
-async function makes(
+async function replicate(
   story: RaftStory,
   [s1, s2]: Five,
   commands: readonly string[],
 ): Promise<boolean> {
   await Promise.all(commands.map((command) => story.propose(s1, command)));
-  const there = (): boolean => commands.every((command) => hasCommandOnDisk(story, s2, command));
-  return story.until(there, 1000);
+  const isSaved = (): boolean => commands.every((command) => hasCommandOnDisk(story, s2, command));
+  return story.until(isSaved, 1000);
 }
 
 /** Replicates two batches from s1 to s2 only, and holds s2's replies to the second batch. */
-async function tail(story: RaftStory, five: Five): Promise<{ learn(): void; there: boolean }> {
+async function leaveTail(
+  story: RaftStory,
+  five: Five,
+): Promise<{ releaseAcks(): void; isSaved: boolean }> {
   const { nemesis, dice } = story;
   const [s1, s2, ...rest] = five;
-  const some = (): string[] =>
+  const createBatch = (): string[] =>
     Array.from({ length: dice.integer(5, 7) }, () => story.nextCommand());
   const lost = nemesis.drop(matchEntries({ from: s1, to: rest }));
-  const acknowledged = await makes(story, five, some());
+  const acknowledged = await replicate(story, five, createBatch());
   await story.sleep(100);
-  const more = some();
+  const more = createBatch();
   const last = more.at(-1) ?? '';
   const answers = { from: s2, to: s1, where: () => hasCommandOnDisk(story, s2, last) };
   const held = nemesis.hold(matchReplies('AppendEntries', answers));
-  const there = await makes(story, five, more);
+  const isSaved = await replicate(story, five, more);
   await story.sleep(dice.between(5, 60));
   lost.lift();
   held.lift();
-  return { learn: () => held.release(), there: acknowledged && there && held.count > 0 };
+  return { releaseAcks: () => held.release(), isSaved: acknowledged && isSaved && held.count > 0 };
 }
 
 export default defineScenario({
@@ -61,7 +64,7 @@ export default defineScenario({
     await story.makeLeader(s1);
     await reachAgreement(story);
     story.note(`${s1} leads, and only ${s2} has its last entries. The last replies are delayed.`);
-    const { learn, there } = await tail(story, five);
+    const { releaseAcks, isSaved } = await leaveTail(story, five);
 
     story.note(
       'Both servers are partitioned away, and the others put different commands at those ' +
@@ -81,8 +84,8 @@ export default defineScenario({
 
     await story.makeLeader(s1);
     story.note(`${s1} leads again. Its next command reaches only ${s3}.`);
-    learn();
-    story.witness('again', there && story.isLeader(s1));
+    releaseAcks();
+    story.witness('again', isSaved && story.isLeader(s1));
     const lost = nemesis.drop(matchEntries({ from: s1, to: [s2, s4, s5] }));
     const command = story.nextCommand();
     await story.propose(s1, command);

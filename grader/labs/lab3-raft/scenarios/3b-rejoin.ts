@@ -11,7 +11,10 @@ import { isNthSeed } from '#kit/wide';
  * Isolates or pauses the leader until it is replaced, and then lets it rejoin. Returns the commands
  * that it accepted just after the partition or just before the pause.
  */
-async function goesAway(story: RaftStory, how: 'cut' | 'paused'): Promise<AcceptedCommand[]> {
+async function deposeAndRejoin(
+  story: RaftStory,
+  how: 'cut' | 'paused',
+): Promise<AcceptedCommand[]> {
   const { dice, nemesis } = story;
   const old = await story.waitForLeader();
   if (old === undefined) return [];
@@ -60,7 +63,7 @@ export default defineScenario({
     story.startServers(3);
     await reachAgreement(story);
     for (const how of story.dice.shuffled(['cut', 'paused'] as const)) {
-      const accepted = await goesAway(story, how);
+      const accepted = await deposeAndRejoin(story, how);
       const lost = accepted.filter(({ command }) => !story.isAppliedBy(command, 1));
       story.witness(
         'replaced',

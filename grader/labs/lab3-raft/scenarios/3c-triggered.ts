@@ -35,16 +35,16 @@ export default defineScenario({
   },
   async run(story) {
     const { dice, nemesis } = story;
-    const said = new Map<string, { at: number; what: 'voter' | 'follower' }>();
+    const lastReplies = new Map<string, { at: number; what: 'voter' | 'follower' }>();
     story.on('send', ({ node, message, at }) => {
       const reply = parseReply(message);
       if (reply?.method === 'RequestVote' && reply.reply.voteGranted)
-        said.set(node, { at, what: 'voter' });
+        lastReplies.set(node, { at, what: 'voter' });
       if (reply?.method === 'AppendEntries' && reply.reply.success)
-        said.set(node, { at, what: 'follower' });
+        lastReplies.set(node, { at, what: 'follower' });
     });
     story.on('crash', ({ node, at }) => {
-      const last = said.get(node);
+      const last = lastReplies.get(node);
       if (last && at - last.at <= 1) story.witness(last.what);
     });
     story.startServers(3);

@@ -15,12 +15,12 @@ export default defineScenario({
   async run(story) {
     const { dice, nemesis } = story;
     const restored = new Set<string>();
-    const about = new Set<number>();
+    const snapshotMessages = new Set<number>();
     story.on('send', ({ id, message }) => {
       const method = parseRequest(message)?.method ?? parseReply(message)?.method;
-      if (method === 'InstallSnapshot') about.add(id);
+      if (method === 'InstallSnapshot') snapshotMessages.add(id);
     });
-    story.on('drop', ({ id }) => story.witness('lost', about.has(id)));
+    story.on('drop', ({ id }) => story.witness('lost', snapshotMessages.has(id)));
     story.on('probe', ({ node, name }) => {
       if (name === 'restore') restored.add(node);
       story.witness('installed', name === 'apply' && restored.has(node));

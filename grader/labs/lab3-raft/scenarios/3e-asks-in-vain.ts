@@ -1,7 +1,7 @@
 import type { Plain } from '#harness';
 import { reachAgreement, defineScenario } from '#kit/lab3';
 
-const isQuestion = (message: Plain): boolean => {
+const isPreVote = (message: Plain): boolean => {
   const { kind, method } = message as { kind?: string; method?: string };
   return kind === 'rpc' && method === 'PreVote';
 };
@@ -41,7 +41,7 @@ export default defineScenario({
     story.crash(leader);
     cut.end();
     story.on('deliver', ({ node, from, message }) => {
-      const asked = isQuestion(message) && from === behind && node === other;
+      const asked = isPreVote(message) && from === behind && node === other;
       story.witness('asked', asked && last !== undefined && !story.isApplied(last.index, [behind]));
     });
     await story.sleep(dice.between(1400, 1600));

@@ -38,10 +38,10 @@ export default defineScenario({
     await story.until(() => first !== undefined && story.isApplied(first.index, [leader]), 1000);
     const [away = ''] = dice.shuffled(['n1', 'n2', 'n3'].filter((id) => id !== leader));
     // Keep the configuration entry from two of the four servers, but deliver other requests.
-    const brings = ({ entries }: AppendEntriesArgs): boolean =>
+    const hasChange = ({ entries }: AppendEntriesArgs): boolean =>
       entries.some(({ command }) => typeof command === 'object');
     for (const to of [away, 'n4'])
-      nemesis.drop(matchRequests('AppendEntries', { from: leader, to, where: brings }));
+      nemesis.drop(matchRequests('AppendEntries', { from: leader, to, where: hasChange }));
     // A change must add or remove exactly one server, so the next three requests are invalid.
     await story.appendTo(leader, 'changeServers', all);
     const swapped = all.filter((id) => id !== away);

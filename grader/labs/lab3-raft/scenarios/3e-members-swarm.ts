@@ -13,7 +13,7 @@ import {
 const BUSY = 1800;
 
 /** Waits for a leader and crashes it shortly afterward. It stays down until the cluster heals. */
-async function stopOne(story: RaftStory): Promise<void> {
+async function crashLeader(story: RaftStory): Promise<void> {
   await story.waitForLeader();
   await story.sleep(story.dice.between(50, 200));
   story.crash(story.leader() ?? '');
@@ -51,9 +51,9 @@ export default defineScenario({
     // crash the first leader.
     const kinds = ['crash', 'pause', 'isolate', 'halves', 'bridge', 'one-way'] as const;
     let isWaiting = !dice.chance(0.7);
-    if (isWaiting) void stopOne(story);
+    if (isWaiting) void crashLeader(story);
     else nemesis.schedulePlan(generateSwarm(story.seed, { nodes: ids, until: BUSY, kinds }));
-    const askOne = async (leader: NodeId): Promise<void> => {
+    const requestRandomChange = async (leader: NodeId): Promise<void> => {
       const [members, term] = [story.members(), story.leaderTerm()];
       const one = dice.pick(members.length > 3 ? ids : ids.filter((id) => !members.includes(id)));
       const fewer = members.filter((id) => id !== one);
@@ -66,7 +66,7 @@ export default defineScenario({
     while (story.now() < (isWaiting ? 2 * BUSY : BUSY)) {
       const leader = story.leader();
       void story.propose(leader ?? dice.pick(ids));
-      if (leader !== undefined && dice.chance(0.4)) void askOne(leader);
+      if (leader !== undefined && dice.chance(0.4)) void requestRandomChange(leader);
       await story.sleep(dice.between(20, 100));
     }
     await story.healCluster();

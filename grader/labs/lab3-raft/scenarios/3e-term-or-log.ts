@@ -25,12 +25,12 @@ export default defineScenario({
     const silence = nemesis.drop({ from: leader, to: longer });
     // Slow the leader's clock, since it may step down if it gets no replies for a while.
     const slow = nemesis.beginFault({ kind: 'skew', node: leader, rate: 0.1 });
-    const hasStood = await story.until(() => story.highestTerm() > term, 2500);
+    const hasCampaigned = await story.until(() => story.highestTerm() > term, 2500);
     silence.lift();
     const command = story.nextCommand();
     await story.propose(leader, command);
     const isLonger = await story.until(() => hasCommandOnDisk(story, longer, command), 2500);
-    story.witness('apart', hasStood && isLonger);
+    story.witness('apart', hasCampaigned && isLonger);
     slow.end();
     // Crash the leader through `world`, so that `endAllFaults` doesn't restart it.
     story.world.beginFault({ kind: 'crash', node: leader });

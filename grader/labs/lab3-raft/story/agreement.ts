@@ -3,7 +3,7 @@ import { exponential, type Millis } from '#harness';
 import type { AcceptedCommand, RaftStory } from './raft-story.ts';
 
 /** A command that isn't applied within this time may have been lost in a leader change. */
-const PATIENCE: Millis = 1000;
+const RETRY_AFTER: Millis = 1000;
 
 /**
  * Proposes a command to the leader and waits until `count` running servers have applied it. Retries
@@ -18,7 +18,7 @@ export async function reachAgreement(
     const accepted = await story.proposeToLeader(story.nextCommand(), end - story.now());
     if (!accepted) return undefined;
     const agreed = (): boolean => story.isAppliedBy(accepted.command, count);
-    if (await story.until(agreed, Math.min(PATIENCE, end - story.now()))) return accepted;
+    if (await story.until(agreed, Math.min(RETRY_AFTER, end - story.now()))) return accepted;
   }
   return undefined;
 }

@@ -64,8 +64,8 @@ function nextConfiguration(
 ): readonly NodeId[] | undefined {
   const missing = to.find((id) => !from.includes(id));
   if (missing !== undefined) return [...from, missing];
-  const tooMany = from.find((id) => !to.includes(id));
-  return tooMany === undefined ? undefined : from.filter((id) => id !== tooMany);
+  const extra = from.find((id) => !to.includes(id));
+  return extra === undefined ? undefined : from.filter((id) => id !== extra);
 }
 
 /**

@@ -37,8 +37,8 @@ function cutOffLeader(story: RaftStory, run: RunFollower, node: NodeId, options:
   const { nemesis } = story;
   const lasting = drawDuration(dice, 300, 1000);
   const others = dice.shuffled(story.otherServers(node));
-  const mostFriends = Math.max(0, Math.floor((others.length - 1) / 2));
-  const side = [node, ...others.splice(0, dice.integer(0, mostFriends))];
+  const maxFollowers = Math.max(0, Math.floor((others.length - 1) / 2));
+  const side = [node, ...others.splice(0, dice.integer(0, maxFollowers))];
   const mute: FaultKind = { kind: 'one-way', from: side, to: others };
   const halves: FaultKind = { kind: 'halves', groups: [side, others] };
   const stop: FaultKind = { kind: options.crashes === false ? 'pause' : 'crash', node };

@@ -4,11 +4,11 @@ import { drawDuration } from '../../../kit/wide/index.ts';
 import type { RaftStory } from './raft-story.ts';
 
 /** `env.rpc.call` gives up after 7 s, even on a slow clock. */
-const LONGER_THAN_A_CALL: Millis = 7500;
+const OVER_RPC_TIMEOUT: Millis = 7500;
 
 /** Pauses all servers until every pending RPC times out. This is very cheap to simulate. */
 export async function outlastTimeouts(story: RaftStory): Promise<void> {
-  const lasting = drawDuration(story.dice, LONGER_THAN_A_CALL, 180_000);
+  const lasting = drawDuration(story.dice, OVER_RPC_TIMEOUT, 180_000);
   story.note(`All servers are paused for ${Math.round(lasting / 1000)} s.`);
   for (const node of story.serverIds)
     story.nemesis.beginFault({ kind: 'pause', node }, { for: lasting });
@@ -30,6 +30,6 @@ export async function keepAway(
 ): Promise<void> {
   const away = story.nemesis.beginFault(fault);
   await meanwhile?.();
-  await story.sleep(drawDuration(story.dice, LONGER_THAN_A_CALL + 500, max));
+  await story.sleep(drawDuration(story.dice, OVER_RPC_TIMEOUT + 500, max));
   away.end();
 }

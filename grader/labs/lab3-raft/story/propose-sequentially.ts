@@ -2,7 +2,7 @@ import type { Millis } from '#harness';
 import type { RaftStory } from './raft-story.ts';
 
 /** Longer than the rules allow a healthy cluster to take, so that a rule reports the failure. */
-const PATIENCE: Millis = 1600;
+const APPLY_TIMEOUT: Millis = 1600;
 
 /**
  * Proposes `count` commands, waiting for all running servers to apply each one before the next.
@@ -16,7 +16,7 @@ export async function proposeSequentially(
   for (let n = 0; n < count; n++) {
     const accepted = await story.proposeToLeader(story.nextCommand().padEnd(bytes, '.'), 1000);
     if (!accepted) return false;
-    if (!(await story.until(() => story.isApplied(accepted.command), PATIENCE))) return false;
+    if (!(await story.until(() => story.isApplied(accepted.command), APPLY_TIMEOUT))) return false;
   }
   return true;
 }

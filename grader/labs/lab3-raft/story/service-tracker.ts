@@ -3,16 +3,16 @@ import type { Command, Index } from '../../../../labs/lab3-raft/types.ts';
 import { isConfiguration } from '../rules/facts/configurations.ts';
 
 /** A service's last applied index, and the index of each command it applied. Reset on restart. */
-type ServiceProgress = { applied: Index; readonly places: Map<string, Index> };
+type ServiceProgress = { applied: Index; readonly indexes: Map<string, Index> };
 
-const createProgress = (): ServiceProgress => ({ applied: 0, places: new Map() });
+const createProgress = (): ServiceProgress => ({ applied: 0, indexes: new Map() });
 
 /** Tracks what each server's state machine has applied. Only string commands can be looked up. */
 export class ServiceTracker {
   readonly #world: World;
   readonly #services = new Map<NodeId, ServiceProgress>();
   /** The index at which each command was first applied, to tell whether a snapshot includes it. */
-  readonly #places = new Map<string, Index>();
+  readonly #indexes = new Map<string, Index>();
   #changed: { index: Index; servers?: readonly NodeId[] } = { index: 0 };
   /** Commands that look like configurations are ordinary commands unless this is true. */
   #hasMembership = false;
@@ -31,7 +31,7 @@ export class ServiceTracker {
     if (event.name === 'restore') {
       const { lastIncludedIndex } = event.data as { lastIncludedIndex: Index };
       service.applied = lastIncludedIndex;
-      service.places.clear();
+      service.indexes.clear();
     }
     if (event.name !== 'apply') return;
     const { index, command } = event.data as { index: Index; command: Command };
@@ -39,8 +39,8 @@ export class ServiceTracker {
     if (this.#hasMembership && isConfiguration(command) && index > this.#changed.index)
       this.#changed = { index, servers: command.servers };
     if (typeof command !== 'string') return;
-    service.places.set(command, index);
-    if (!this.#places.has(command)) this.#places.set(command, index);
+    service.indexes.set(command, index);
+    if (!this.#indexes.has(command)) this.#indexes.set(command, index);
   }
 
   /** The newest configuration that any server has applied. */
@@ -58,8 +58,8 @@ export class ServiceTracker {
   hasApplied(node: NodeId, what: string | Index): boolean {
     if (typeof what === 'number') return this.lastApplied(node) >= what;
     if (this.lastApplied(node) === 0) return false;
-    if (this.#services.get(node)?.places.has(what)) return true;
-    const place = this.#places.get(what);
-    return place !== undefined && this.lastApplied(node) >= place;
+    if (this.#services.get(node)?.indexes.has(what)) return true;
+    const index = this.#indexes.get(what);
+    return index !== undefined && this.lastApplied(node) >= index;
   }
 }

@@ -65,17 +65,17 @@ class Walk {
     const run = followRun(story);
     const max = dice.pick([0, 20, 40]);
     this.#copies = keepLateCopies(run, { late: [300, 5000], originals: 0.1, max });
-    const eagerness = dice.pick([0, 0.01, 0.04]);
+    const crashChance = dice.pick([0, 0.01, 0.04]);
     strikeAfterEachKind(run, {
       victims: serverIds,
       harms: ['crash'],
       lasting: [1, 5],
       after: ['save', 'durable'],
-      chance: (_, kind) => (kind === BETWEEN_TWO_SAVES ? 0.7 : eagerness),
+      chance: (_, kind) => (kind === BETWEEN_TWO_SAVES ? 0.7 : crashChance),
     });
   }
 
-  #letTalk(group: readonly NodeId[]): void {
+  #connectOnly(group: readonly NodeId[]): void {
     this.#isolated.limitTo(this.#story.otherServers(...group));
   }
 
@@ -91,13 +91,15 @@ class Walk {
   async elect(): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
     const canWin = (id: NodeId): boolean => this.#findVoters(id).length + 1 >= this.#majority;
-    const able = story.serverIds.filter(canWin);
+    const eligible = story.serverIds.filter(canWin);
     // Prefer a winner whose log is behind another server's, leaving that server with a stale tail.
-    const behind = able.filter((id) => this.#findVoters(id).length + 1 < story.serverIds.length);
-    const candidate = dice.pick(behind.length > 0 && dice.chance(0.8) ? behind : able);
+    const behind = eligible.filter(
+      (id) => this.#findVoters(id).length + 1 < story.serverIds.length,
+    );
+    const candidate = dice.pick(behind.length > 0 && dice.chance(0.8) ? behind : eligible);
     if (story.isLeader(candidate)) await this.restart([candidate]);
     this.#voters = dice.shuffled(this.#findVoters(candidate)).slice(0, this.#majority - 1);
-    this.#letTalk(dice.chance(0.3) ? story.serverIds : [candidate, ...this.#voters]);
+    this.#connectOnly(dice.chance(0.3) ? story.serverIds : [candidate, ...this.#voters]);
     if (await this.#campaign(candidate, () => story.isLeader(candidate)))
       this.leaders.push(candidate);
   }
@@ -139,7 +141,7 @@ class Walk {
    */
   async replicate(leader: NodeId, followers: readonly NodeId[], count: number): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
-    this.#letTalk([leader, ...followers]);
+    this.#connectOnly([leader, ...followers]);
     const firstCrash = dice.chance(0.7) ? this.#crashed.length : Infinity;
     const held = followers.length > 0 && dice.chance(0.15) ? this.#holdAcks(followers) : undefined;
     await this.#propose(leader, count);
@@ -175,10 +177,10 @@ class Walk {
   }
 
   /** Connects a former leader to one server and proposes to it. It may think it still leads. */
-  async meetFormerLeader(leader: NodeId): Promise<void> {
+  async proposeToFormerLeader(leader: NodeId): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
     const former = this.leaders.findLast((id) => id !== leader) ?? leader;
-    this.#letTalk([former, dice.pick(story.otherServers(former))]);
+    this.#connectOnly([former, dice.pick(story.otherServers(former))]);
     await this.#propose(former, dice.integer(1, 3));
     await story.sleep(dice.between(5, 30));
   }
@@ -186,8 +188,8 @@ class Walk {
   /** Takes a snapshot on one or all of the given servers that have newly applied entries. */
   async takeSnapshots(among: readonly NodeId[]): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
-    const able = among.filter((id) => story.lastApplied(id) > snapshotIndexOnDisk(story, id));
-    for (const id of dice.shuffled(able).slice(0, dice.pick([1, able.length]))) {
+    const eligible = among.filter((id) => story.lastApplied(id) > snapshotIndexOnDisk(story, id));
+    for (const id of dice.shuffled(eligible).slice(0, dice.pick([1, eligible.length]))) {
       const index = story.lastApplied(id);
       void story.takeSnapshot(id);
       await story.until(
@@ -234,7 +236,7 @@ export async function walkCluster(
       if (snapshots && dice.chance(0.6)) await walk.takeSnapshots(servers);
       if (dice.chance(0.2)) await walk.deliverOldMessages();
       if (dice.chance(0.15)) await walk.restart([dice.pick(followers)]);
-      if (dice.chance(0.1)) await walk.meetFormerLeader(leader);
+      if (dice.chance(0.1)) await walk.proposeToFormerLeader(leader);
     }
     // The last term always repairs every log, while saves can still trigger crashes.
     const isLast = terms === 1;

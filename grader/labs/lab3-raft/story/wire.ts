@@ -30,8 +30,8 @@ export function parsePreVote(message: Plain): (WithCallNumber & { term: number }
 
 /** Returns the term in a Raft request or reply, or undefined for any other message. */
 export function messageTerm(message: Plain): number | undefined {
-  const said = parseRequest(message)?.args ?? parseReply(message)?.reply;
-  return typeof said?.term === 'number' ? said.term : undefined;
+  const body = parseRequest(message)?.args ?? parseReply(message)?.reply;
+  return typeof body?.term === 'number' ? body.term : undefined;
 }
 
 /** Whether the message is a request that only a leader sends. */
