@@ -22,7 +22,7 @@ export default defineScenario({
       const above = story.leaderTerm();
       story.note(`${old} leads, and ${way === 'pause' ? 'is paused' : 'is partitioned away'}.`);
       const gone = way === 'pause' ? nemesis.pause(old) : nemesis.isolate(old);
-      // Hold its messages, or a tick-based leader would see the new term before it sends anything.
+      // Hold incoming messages, or a tick-based leader would step down before its next heartbeat.
       const isUnaware = way === 'pause' && seedNumber(story) % 2 === 1;
       const news = isUnaware ? nemesis.hold({ to: old }) : undefined;
       await story.waitForLeader({ above, among: story.otherServers(old), within: 3000 });

@@ -9,7 +9,7 @@ import {
 
 type Cause = 'trimming' | 'installing';
 
-/** Crashes a server during or right after its first save once it takes or receives a snapshot. */
+/** Crashes a server during or right after the first save for a snapshot it takes or receives. */
 function crashAtSave(story: RaftStory, node: NodeId, cause: Cause): { disarm(): void } {
   const at = story.dice.pick(['save', 'durable'] as const);
   let armed = cause === 'trimming';

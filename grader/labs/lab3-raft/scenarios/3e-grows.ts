@@ -37,7 +37,7 @@ export default defineScenario({
     const first = await story.propose(leader);
     await story.until(() => first !== undefined && story.isApplied(first.index, [leader]), 1000);
     const [away = ''] = dice.shuffled(['n1', 'n2', 'n3'].filter((id) => id !== leader));
-    // Keep the configuration entry from two of the four servers, but deliver other requests.
+    // Withhold the configuration entry from two of the four servers, but deliver other requests.
     const hasChange = ({ entries }: AppendEntriesArgs): boolean =>
       entries.some(({ command }) => typeof command === 'object');
     for (const to of [away, 'n4'])

@@ -238,7 +238,7 @@ export async function walkCluster(
       if (dice.chance(0.15)) await walk.restart([dice.pick(followers)]);
       if (dice.chance(0.1)) await walk.proposeToFormerLeader(leader);
     }
-    // The last term always repairs every log, while saves can still trigger crashes.
+    // In the last term, always replicate to all followers, while saves can still trigger crashes.
     const isLast = terms === 1;
     if (isLast || dice.chance(0.35)) {
       if (snapshots && dice.chance(0.4)) await walk.takeSnapshots([leader]);
