@@ -84,9 +84,11 @@ export class StepEvidence {
     const all = this.#arrivals.filter(
       ({ step, evidence }) => step.args.shard === this.#shard && evidence.at >= since,
     );
-    // Only an install replaces data, so other duplicates must not crowd out the newest one.
+    const isDuplicate = (arrival: Arrival): boolean =>
+      this.#arrivals.find(({ step }) => step.call === arrival.step.call) !== arrival;
+    // A duplicate install can replace data, so other steps must not crowd out the newest one.
     const install = all
-      .filter(({ step }) => step.method === 'InstallShard')
+      .filter((one) => one.step.method === 'InstallShard' && isDuplicate(one))
       .toSorted((a, b) => a.step.args.num - b.step.args.num)
       .at(-1);
     const steps = all.filter((one, i) => one === install || i >= all.length - MAX_STEPS);
