@@ -1,4 +1,4 @@
-/** A program may return anything, so rules and stories read an answer only if it has its form. */
+/** Type guards for answers. A program may return anything, so check before using an answer. */
 import { isFields, type Plain } from '#harness';
 import type { Found, Query, ReadAnswer, WriteAnswer } from '../../../../labs/lab6-gossip/types.ts';
 
@@ -14,7 +14,7 @@ export const isReadAnswer = (answer: Plain, query: Query): answer is ReadAnswer 
   answer === 'not-yet' ||
   (isFields(answer) && Object.hasOwn(answer, 'token') && isFound(answer['found'], query));
 
-/** Continues "must return". */
+/** Describes a valid answer to a read, as a phrase that can follow "must return". */
 export function describeReadForm({ type }: Query): string {
   const found = type === 'counter' ? 'a number' : 'an array of strings';
   return `{ found, token }, where \`found\` for a ${type} is ${found}`;

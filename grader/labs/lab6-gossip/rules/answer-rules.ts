@@ -1,4 +1,4 @@
-/** Follows the calls of a run, and judges each answer. */
+/** Tracks the calls in a run, and checks each answer against the rules. */
 import { pack, type EventOf, type NodeId, type Plain, type TraceEvent } from '#harness';
 import {
   MAX_TOKEN,
@@ -33,7 +33,10 @@ export const ANSWER_RULES: readonly RuleId[] = [
   'within-budget',
 ];
 
-/** What a put or a remove ends if it is confirmed, and what its session then knows of that. */
+/**
+ * The writes that a put or remove definitely supersedes once it is confirmed, and the writes that
+ * its session then knows to be superseded.
+ */
 type Aim = { readonly ends: readonly Write[]; readonly knownEnds: readonly Write[] };
 type OpenCall = { readonly call: Call; readonly write: Write | undefined; aim?: Aim };
 
@@ -45,16 +48,16 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     isChecked(this.context, 'spreads') ? this.context.faultsInForce : undefined,
   );
   readonly #bounds = new Bounds(this.#connections);
-  /** A rule that is not checked must not feed the lower bound: other rules would enforce it. */
+  /** A disabled rule must not raise the lower bound, or the other rules would enforce it. */
   readonly #guarantees = {
     seen: isChecked(this.context, 'session-goes-forward'),
     causes: isChecked(this.context, 'causes-first'),
   };
   readonly #writes = new Map<Key, Write[]>();
   readonly #sessions = new Map<string | null, Session>();
-  /** By the number of the call. */
+  /** The pending calls, by call ID. */
   readonly #open = new Map<number, OpenCall>();
-  /** The last read of each key that all its writes have had time to reach. */
+  /** For each key, the latest read made after all of the key's writes had time to spread. */
   readonly #finalReads = new Map<Key, Call>();
 
   observe(event: TraceEvent): void {
@@ -99,14 +102,17 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     if (!open?.write) return;
     const { call, write } = open;
     const query = toQuery(call.request);
-    // The look is a read of its own: it proves what it shows, even if the write is cut off.
+    // The grader's read counts as evidence on its own, even if a crash interrupts the write.
     const look: Call = { ...call, request: query, at, event };
     if (!isReadAnswer(data, query)) return this.#reportForm(look, data);
     if (data !== 'not-yet') call.found = data.found;
     open.aim = this.#aim(write, data === 'not-yet' ? [] : this.#check(look, data.found, write));
   }
 
-  /** A write that a crash cuts off may have been saved, and may end whatever its replica had. */
+  /**
+   * Closes the pending calls of a crashed replica. An interrupted put or remove may have been
+   * saved, so it may still supersede earlier writes.
+   */
   #cutOff(node: NodeId): void {
     for (const [number, { call, write, aim }] of this.#open) {
       if (call.node !== node) continue;
@@ -115,7 +121,7 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     }
   }
 
-  /** Decides which earlier writes a put or a remove may end, and which it must end. */
+  /** Determines which earlier writes a put or remove may supersede, and which it must. */
   #aim(ender: Write, shown: readonly Write[]): Aim {
     const { call } = ender;
     const targets = this.#writesOn(call).filter((write) => isAimedAt(ender, write));
@@ -164,7 +170,7 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     };
   }
 
-  /** Returns the writes that the answer certainly shows. */
+  /** Checks a read's result, and returns the adds or puts that it definitely shows. */
   #check(call: Call, found: Found, later?: Write): readonly Write[] {
     call.found = found;
     const writes = this.#writesOn(call).filter((write) => write !== later);
@@ -175,7 +181,7 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     return [];
   }
 
-  /** The bounds may leave an answer open, but in the end it must be the same everywhere. */
+  /** The bounds may allow several results, but all replicas must eventually return the same one. */
   #checkAgreement(call: Call): void {
     const { node, begunAt, request, found = [] } = call;
     if (!this.#connections.areAllConnected(node, begunAt)) return;

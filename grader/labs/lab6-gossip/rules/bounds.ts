@@ -1,6 +1,7 @@
 /**
- * The rules never read a message, a save or a token, so they cannot know which writes a replica
- * has. They keep two bounds instead, and refuse only an answer that nothing between them explains.
+ * The rules never interpret messages, saves or tokens, so they can't know exactly which writes a
+ * replica has. Instead, they track the writes that it may have (the upper bound) and must have (the
+ * lower bound), and reject an answer only if no set of writes in between would produce it.
  */
 import type { Millis, NodeId, TraceEvent } from '#harness';
 import { SPREAD_TIME } from '../../../../labs/lab6-gossip/types.ts';
@@ -9,7 +10,7 @@ import type { Connections } from './connections.ts';
 
 const NOTHING_HEARD: Heard = new Map();
 
-/** Returns the first if the second adds nothing to it, as most messages do not. */
+/** Merges two version vectors. Avoids a copy in the common case where `theirs` adds nothing. */
 function join(mine: Heard, theirs: Heard): Heard {
   if (mine === theirs) return mine;
   let joined: Map<NodeId, number> | undefined;
@@ -22,7 +23,7 @@ function join(mine: Heard, theirs: Heard): Heard {
 export class Bounds {
   readonly #connections: Connections;
   readonly #heard = new Map<NodeId, Heard>();
-  /** What the sender had heard, by the id of the message. */
+  /** The sender's version vector at the time of sending, by message ID. */
   readonly #carried = new Map<number, Heard>();
   readonly #crashedAt = new Map<NodeId, Millis>();
 
@@ -36,7 +37,7 @@ export class Bounds {
     else if (event.type === 'crash') this.#crashedAt.set(event.node, event.at);
   }
 
-  // ---- The upper bound: a chain of messages or tokens leads from a write to the replica ----
+  // ---- Upper bound: the writes that messages or tokens could have carried to a replica ----
 
   heardBy(node: NodeId): Heard {
     return this.#heard.get(node) ?? NOTHING_HEARD;
@@ -46,7 +47,7 @@ export class Bounds {
     this.#heard.set(node, join(this.heardBy(node), heard));
   }
 
-  /** Returns the number of a new write of this replica. */
+  /** Records a new write on this replica, and returns its sequence number. */
   countWrite(node: NodeId): number {
     const number = (this.heardBy(node).get(node) ?? 0) + 1;
     this.hear(node, new Map([[node, number]]));
@@ -57,7 +58,7 @@ export class Bounds {
     return call.outcome !== 'not-yet' && (this.heardBy(node).get(call.node) ?? 0) >= number;
   }
 
-  // ---- The lower bound: an answer has proved a fact, here or somewhere that counts here ----
+  // ---- Lower bound: the writes that a replica must have, given earlier answers ----
 
   prove(fact: Fact, call: Call): void {
     const proofs = fact.get(call.node);
@@ -65,7 +66,9 @@ export class Bounds {
     else fact.set(call.node, { first: call, last: call });
   }
 
-  /** Undefined if the answer to this call may ignore the fact. */
+  /**
+   * Returns the reason why this call's answer must reflect the fact, or undefined if it needn't.
+   */
   findDuty(fact: Fact, call: Call): Duty | undefined {
     const own = fact.get(call.node);
     if (own) return { kind: 'own', call: own.last };
@@ -76,7 +79,7 @@ export class Bounds {
     return call.session?.duties.get(fact);
   }
 
-  /** Returns a sentence with a fact that helps to explain a broken duty, or ''. */
+  /** Returns an extra sentence that helps explain a violation, or '' if there is nothing to add. */
   suggestCause(duty: Duty, call: Call, write: Write): string {
     const { node } = call;
     const hasRestarted = (this.#crashedAt.get(node) ?? -1) >= duty.call.at;

@@ -1,17 +1,17 @@
-/** How the calls of a story appear in a trace, and what the rules remember of each. */
+/** How calls are represented in a trace, and the state that the rules keep for each call. */
 import type { EventOf, Millis, NodeId } from '#harness';
 import type { Change, Found, Query } from '../../../../labs/lab6-gossip/types.ts';
 
-/** The probe with the answer to the read that the grader makes just before a put or a remove. */
+/** The probe that records the result of the grader's read just before a put or remove. */
 export const LOOK = 'look';
-/** The probe which says that `read` or `write` has returned a promise. */
+/** The probe that is emitted when `read` or `write` returns a promise. */
 export const PROMISE = 'promise';
 
-/** A call names its session, not its token: a shortened run has other tokens. */
+/** Calls record the session's name instead of its token, because shrinking changes the tokens. */
 export type CallArguments = readonly [
   request: Query | Change,
   session: string | null,
-  /** The story reads until all replicas show this add. */
+  /** Whether the story polls all replicas to measure how long this add takes to spread. */
   isTimed?: boolean,
 ];
 
@@ -25,44 +25,47 @@ export const toQuery = (request: Query | Change): Query =>
 
 export const canEndWrites = ({ kind }: Change): boolean => kind === 'put' || kind === 'remove';
 
-/** For each replica, how many of its calls a chain of messages or tokens leads here from. */
+/** A version vector: how many of each replica's writes may have arrived via messages or tokens. */
 export type Heard = ReadonlyMap<NodeId, number>;
 
 export type Call = {
   readonly node: NodeId;
   readonly request: Query | Change;
   readonly sessionName: string | null;
-  /** Before this call. Undefined if the token is null. */
+  /** The session's state before this call. Undefined if the session is new or there is none. */
   readonly session: Session | undefined;
   readonly begunAt: Millis;
-  /** The event that a proof cites: the answer, or the request if there is no answer yet. */
+  /** The event to cite in a failure report: the answer, or the request while it is pending. */
   event: EventOf<'invoke' | 'return' | 'probe'>;
-  /** When it was answered; until then, when it began. */
+  /** When the call returned, or when it started if it is still pending. */
   at: Millis;
-  /** What the read has found, or the look before the write. */
+  /** The result of the read. For a put or remove, the result of the grader's preceding read. */
   found?: Found;
   outcome?: 'done' | 'not-yet';
 };
 
-/** "This write has arrived", or "this write is ended": by replica, the calls that prove it. */
+/**
+ * The evidence that a write has arrived, or that it has been superseded. Maps each replica to the
+ * first and last calls that showed this.
+ */
 export type Fact = Map<NodeId, { readonly first: Call; last: Call }>;
 
 export type Write = {
   readonly call: Call;
   readonly change: Change;
-  /** It counts the writes of its replica. */
+  /** The write's sequence number on its replica, starting at 1. */
   readonly number: number;
   readonly arrived: Fact;
   readonly ended: Fact;
-  /** The puts and removes that may have ended it, and those that certainly did. */
+  /** The puts and removes that may have superseded this write, and those that definitely did. */
   readonly possibleEnders: Write[];
   readonly certainEnders: Write[];
 };
 
-/** Why an answer must respect a fact, and the call that shows it. */
+/** The reason why an answer must reflect a fact, with the earlier call that is the evidence. */
 export type Duty =
   | { readonly kind: 'own' | 'spread' | 'seen'; readonly call: Call }
-  /** In `call`, the session has seen `effect`, whose writer had learned the fact in `learnedIn`. */
+  /** The session saw the write `effect` in `call`, and its author saw the fact in `learnedIn`. */
   | {
       readonly kind: 'cause';
       readonly call: Call;
@@ -74,6 +77,6 @@ export type Session = {
   readonly lastCall: Call;
   readonly duties: ReadonlyMap<Fact, Duty>;
   readonly heard: Heard;
-  /** The replica that has given all its answers, if there is one. */
+  /** The only replica that has served this session, or undefined if several have. */
   readonly home: NodeId | undefined;
 };

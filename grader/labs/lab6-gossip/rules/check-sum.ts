@@ -1,15 +1,15 @@
-/** Judges what a read of a counter has found. */
+/** Checks the result of reading a counter. */
 import type { Duty, Write } from './calls.ts';
 import { RULE_OF_DUTY, type Check } from './check-texts.ts';
 import { describeDuty, describeRead, formatAmount, listCallsOf, listSome, prove } from './words.ts';
 
-/** Of more increments that may or may not have arrived, only the range of their sums is checked. */
+/** With more uncertain increments than this, only the range of possible sums is checked. */
 const MAX_UNCERTAIN = 12;
 
 const amountOf = ({ change }: Write): number => (change.kind === 'increment' ? change.by : 0);
 const addUp = (amounts: readonly number[]): number => amounts.reduce((a, b) => a + b, 0);
 
-/** The increments that every explanation of a sum needs; undefined if nothing explains it. */
+/** Returns the increments that this sum must include, or undefined if the sum is impossible. */
 function explainSum(
   { bounds, call, writes }: Check,
   sum: number,
@@ -22,7 +22,7 @@ function explainSum(
     const [low, high] = [amounts.filter((by) => by < 0), amounts.filter((by) => by > 0)];
     return addUp(low) <= rest && rest <= addUp(high) ? [...certain] : undefined;
   }
-  // The bits of an index say which increments its sum has.
+  // Compute all subset sums. Each index in `sums` is a bitmask of the increments included.
   let sums = [0];
   for (const by of amounts) sums = sums.concat(sums.map((one) => one + by));
   const needed = sums.reduce((bits, one, subset) => (one === rest ? bits & subset : bits), -1);
@@ -41,7 +41,7 @@ export function checkSum(check: Check, sum: number): void {
   for (const write of counted) bounds.prove(write.arrived, call);
 }
 
-/** The increment that the sum most likely leaves out, if leaving out explains the sum. */
+/** Returns the increment most likely to be missing from the sum, if an omission explains it. */
 function findLeftOut(check: Check, sum: number, duties: ReadonlyMap<Write, Duty>) {
   const due = [...duties.keys()];
   const explainsWithout = (write: Write): unknown =>

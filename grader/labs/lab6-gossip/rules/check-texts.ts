@@ -1,4 +1,4 @@
-/** Judges what a read of a cart or a register has found. */
+/** Checks the result of reading a cart or a register. */
 import type { Bounds } from './bounds.ts';
 import { canEndWrites, type Call, type Duty, type Write } from './calls.ts';
 import type { GossipContext, RuleId } from './rule-texts.ts';
@@ -8,24 +8,25 @@ export type Check = {
   readonly report: GossipContext['report'];
   readonly bounds: Bounds;
   readonly call: Call;
-  /** The earlier writes on its key. */
+  /** The earlier writes to the call's key. */
   readonly writes: readonly Write[];
 };
 
-/** The rule that a replica breaks if it lacks a write from elsewhere. */
+/** The rule that is violated when a write is missing, by the reason the write was required. */
 export const RULE_OF_DUTY = {
   spread: 'spreads',
   seen: 'session-goes-forward',
   cause: 'causes-first',
 } as const satisfies Record<string, RuleId>;
 
-/** The text that an add or a put makes visible. */
+/** Returns the value of an add or put, or undefined for other writes. */
 export const textOf = ({ change }: Write): string | undefined =>
   change.kind === 'add' || change.kind === 'put' ? change.value : undefined;
 
 /**
- * Returns the writes that the answer certainly shows: no other write explains their texts.
- * @param forgivesForm a text may be listed once for each write of it
+ * Checks the values that a read returned. Returns the writes that the result definitely shows,
+ * because each is the only possible source of its value.
+ * @param forgivesForm whether a value may appear once for each write of that value
  */
 export function checkTexts(check: Check, found: readonly string[], forgivesForm: boolean): Write[] {
   const { report, call, writes } = check;
@@ -48,12 +49,12 @@ export function checkTexts(check: Check, found: readonly string[], forgivesForm:
   }
   const checkAll = (): Write[] =>
     [...sources].flatMap(([text, all]) => checkShown(check, text, all));
-  // A put that this answer proves may be the end of a text that was checked before it.
+  // Check twice: the first pass may reveal a put that supersedes a value it already accepted.
   if (found.length > 1 && writes[0]?.change.kind === 'put') checkAll();
   return checkAll();
 }
 
-/** Whether a put or a remove is one of the kind that ends this write, if its replica has it. */
+/** Whether the first write would supersede the second, provided that its replica had the second. */
 export function isAimedAt(ender: Write, write: Write): boolean {
   const [{ change }, text] = [ender, textOf(write)];
   if (ender === write || text === undefined) return false;
@@ -76,7 +77,7 @@ function checkMissing({ report, bounds, call, writes }: Check, write: Write, tex
     return bounds.prove(write.ended, call);
   const why = describeDuty(duty, call, `that ${write.change.kind}`);
   const cause = bounds.suggestCause(duty, call, write);
-  // A merge may have let this one win.
+  // Look for a put or remove that a faulty merge may have allowed to supersede the write.
   const enders = writes.filter((one) => canEndWrites(one.change) && bounds.mayHave(call, one));
   const recent =
     duty.kind === 'own' ? enders.findLast((one) => one.call.at >= duty.call.at) : undefined;
@@ -93,7 +94,7 @@ function checkMissing({ report, bounds, call, writes }: Check, write: Write, tex
 
 type End = { readonly duty: Duty; readonly ender: Write | undefined };
 
-/** Why this answer must treat a write as ended, if it must. */
+/** Returns the reason why this answer must treat a write as superseded, if there is one. */
 function findEnd({ bounds, call }: Check, write: Write): End | undefined {
   for (const ender of write.certainEnders) {
     const duty = bounds.findDuty(ender.arrived, call);
@@ -129,7 +130,7 @@ function reportReturn(check: Check, text: string, write: Write, { duty, ender }:
     replacement === undefined
       ? `the ${ender ? 'remove' : 'write'} that superseded it`
       : `the put of ${quote(replacement)} that replaced it`;
-  // If the end may have arrived, a merge that ignores it is the likelier mistake.
+  // If the remove or put could have arrived, a faulty merge is more likely than slow gossip.
   const hasArrived = duty.kind === 'spread' && (!ender || bounds.mayHave(call, ender));
   report(
     duty.kind === 'own' || hasArrived ? 'removed-stays-removed' : RULE_OF_DUTY[duty.kind],

@@ -3,7 +3,7 @@ import { SPREAD_TIME } from '../../../../labs/lab6-gossip/types.ts';
 import { isDisturbance } from '../../../kit/disturbances.ts';
 import type { GossipContext } from './rule-texts.ts';
 
-/** These faults take links or replicas away, and leave the others healthy. */
+/** Faults that disable some links or replicas without affecting the rest. */
 const CLEAN_FAULTS: ReadonlySet<FaultKind['kind']> = new Set([
   'crash',
   'isolate',
@@ -13,10 +13,10 @@ const CLEAN_FAULTS: ReadonlySet<FaultKind['kind']> = new Set([
   'ring',
 ]);
 
-/** Knows which replicas have been connected for SPREAD_TIME, while nothing else went wrong. */
+/** Tracks which replicas have been connected for SPREAD_TIME with no other faults. */
 export class Connections {
   readonly #faultsInForce: GossipContext['faultsInForce'];
-  /** A replica that a shortened run has left out never starts, and has nothing to spread. */
+  /** Omits replicas that never start, as can happen in a shrunk run: they have no writes. */
   readonly #isUp = new Map<NodeId, boolean>();
   readonly #groups = new Map<NodeId, readonly NodeId[]>();
   #steadySince: Millis = 0;
@@ -33,7 +33,10 @@ export class Connections {
     this.#groups.clear();
   }
 
-  /** Includes the replica itself, unless the world has not been steady for long enough. */
+  /**
+   * Returns the replicas connected to this one, including itself. The list is empty unless
+   * conditions have been stable for SPREAD_TIME.
+   */
   findGroup(node: NodeId, now: Millis): readonly NodeId[] {
     if (now - this.#steadySince < SPREAD_TIME) return [];
     const group = this.#groups.get(node) ?? this.#followLinks(node);

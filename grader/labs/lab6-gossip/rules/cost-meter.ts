@@ -4,13 +4,13 @@ import { median } from '../../../kit/values.ts';
 import { isReadAnswer } from './answer-forms.ts';
 import { argumentsOf, type CallArguments } from './calls.ts';
 
-/** These notes mark when traffic counts. Saved failures store them, so don't reword. */
+/** Notes that start and stop traffic counting. Saved failures store them, so don't reword them. */
 export const COUNT_BEGINS = 'from now on, messages and bytes are counted';
 export const COUNT_ENDS = 'the count of messages and bytes ends';
 /** Nothing after this note counts as a cost. */
 export const FINAL_CHECK_BEGINS = 'The final check begins.';
 
-/** Messages and bytes for each write; delays in ms. Missing if a run has not measured them. */
+/** Messages and bytes per write, and delays in ms. Costs that weren't measured are omitted. */
 export type GossipCosts = {
   readonly messages?: number;
   readonly bytes?: number;
@@ -21,11 +21,11 @@ export type GossipCosts = {
 type Add = {
   readonly change: Change & { readonly value: string };
   readonly confirmed: EventOf<'return'>;
-  /** Of a timed add: the replicas that are up, and have not shown it so far. */
+  /** For a timed add, the running replicas that haven't shown it yet. */
   readonly waitsFor: Set<NodeId> | undefined;
 };
 
-/** The time from an add to a read that still misses it, or that is the first to show it. */
+/** The time from an add to a read that either misses it or shows it on the last replica. */
 export type Delay = {
   readonly add: Add;
   readonly read: EventOf<'return'>;
@@ -36,7 +36,7 @@ export type Delay = {
 /** Measures what adds cost. The story reports the numbers, and the rules check the limits. */
 export class CostMeter {
   readonly traffic = { writes: 0, messages: 0, bytes: 0 };
-  /** One for each timed add that all replicas have shown. */
+  /** The delay of each timed add that has reached all replicas. */
   readonly delays: Delay[] = [];
   longest: Delay | undefined;
   isStopped = false;
@@ -81,7 +81,7 @@ export class CostMeter {
     }
   }
 
-  /** A replica that is down shows nothing, and may have taken its last adds with it. */
+  /** Stops waiting for a crashed replica, and for its adds, which it may never have sent. */
   #forget(node: NodeId): void {
     this.#up.delete(node);
     for (const [key, adds] of this.#adds) {
@@ -101,7 +101,7 @@ export class CostMeter {
     const adds = this.#adds.get(request.key) ?? [];
     if ('kind' in request) {
       const waitsFor = isTimed ? new Set(this.#up) : undefined;
-      // After a remove, a text that is missing says nothing about a delay.
+      // After a remove, a missing value no longer implies that the add is delayed.
       const kept =
         request.kind === 'add' ? [...adds, { change: request, confirmed: event, waitsFor }] : [];
       return void this.#adds.set(request.key, kept);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { COUNT_BEGINS, COUNT_ENDS, type GossipCosts } from './cost-meter.ts';
 import { add, CART, HandWrittenStore } from './hand-written-run.ts';
 
-/** Two adds, and three counted messages of 10 bytes. One more comes before, and one after. */
+/** Makes two adds and sends three 10-byte messages, plus an uncounted message before and after. */
 function sendSome(limits: GossipCosts): HandWrittenStore {
   const run = new HandWrittenStore(limits);
   const tell = (): HandWrittenStore => run.tell('n1', 'n2', '12345678');
@@ -12,7 +12,7 @@ function sendSome(limits: GossipCosts): HandWrittenStore {
   return tell();
 }
 
-/** Timed adds, each of which the last replica shows after so many ms. */
+/** Makes one timed add per delay. The last replica shows each add after that many ms. */
 function delayAdds(limits: GossipCosts, delays: readonly number[]): HandWrittenStore {
   const run = new HandWrittenStore(limits);
   for (const [i, ms] of delays.entries()) {

@@ -1,4 +1,4 @@
-/** Compares the costs of a run with the limits in the options of its scenario. */
+/** Checks a run's costs against the limits in the scenario's options. */
 import type { TraceEvent } from '#harness';
 import { roundCost } from '../../../kit/costs.ts';
 import type { Evidence, Monitor } from '../../../kit/monitor.ts';
@@ -20,7 +20,7 @@ function proveDelay({ add, read, isShown }: Delay): Evidence[] {
   ];
 }
 
-/** They judge only at the end, so that a report has all costs of a run that breaks one limit. */
+/** Checks the limits only at the end of a run, so that a failure report still has all the costs. */
 export class CostRules extends Rules<GossipContext> implements Monitor {
   readonly #meter = new CostMeter();
   readonly #limits = this.context.options['limits'] as GossipCosts | undefined;
@@ -43,7 +43,7 @@ export class CostRules extends Rules<GossipContext> implements Monitor {
     if (longest) this.#checkDelay('longest', longest);
   }
 
-  /** Says by how much a cost is above its limit, if it is. */
+  /** Returns the formatted cost and its limit if the limit is exceeded. */
   #findExcess(name: keyof GossipCosts): { cost: string; limit: string } | undefined {
     const [cost = 0, limit = Infinity] = [this.#meter.costs[name], this.#limits?.[name]];
     return cost > limit ? { cost: formatCost(cost), limit: formatInteger(limit) } : undefined;

@@ -1,4 +1,4 @@
-/** A hand-written run of three replicas. Their messages say nothing: the rules do not read them. */
+/** Builds three-replica traces for the rule tests. The rules don't interpret message contents. */
 import { describe, expect, test } from 'vitest';
 import type { NodeId, Plain } from '#harness';
 import type { Change, Found, Query } from '../../../../labs/lab6-gossip/types.ts';
@@ -18,10 +18,10 @@ export const COUNTER = toQuery(increment(0));
 
 type WriteOptions = {
   readonly session?: string;
-  /** What the read before a put or a remove finds. */
+  /** The result of the grader's read before a put or remove. */
   readonly look?: Found;
   readonly isTimed?: boolean;
-  /** `crash`: there is none. */
+  /** The write's return value, or 'crash' to restart the replica before it answers. */
   readonly answer?: Plain | 'crash';
 };
 
@@ -31,7 +31,7 @@ export class HandWrittenStore extends HandWrittenRun {
     for (const node of ['n1', 'n2', 'n3']) this.start(node);
   }
 
-  /** Ends the run. A grade shows only the first. */
+  /** Ends the run and returns the IDs of all violated rules. Grading reports only the first. */
   get brokenRules(): readonly string[] {
     this.finish();
     return [...new Set(this.violations.map(({ rule }) => rule))];
@@ -76,7 +76,7 @@ export class HandWrittenStore extends HandWrittenRun {
 export type Run = (run: HandWrittenStore) => HandWrittenStore;
 type Case = readonly [title: string, run: Run];
 
-/** Each legal run is one that almost breaks the rule. */
+/** Tests a rule with runs that violate it, and with legal runs that come close to violating it. */
 export function describeRule(rule: string, broken: readonly Case[], legal: readonly Case[]): void {
   describe(`the rule ${rule}`, () => {
     test.each(broken)('is broken if %s', (_, run) => {

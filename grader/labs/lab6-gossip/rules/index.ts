@@ -1,4 +1,4 @@
-/** The rule book of Lab 6. */
+/** Lab 6's rules and the monitors that check them. */
 import type { RuleBook } from '../../../kit/monitor.ts';
 import { ANSWER_RULES, AnswerRules } from './answer-rules.ts';
 import { COST_RULES, CostRules } from './cost-rules.ts';

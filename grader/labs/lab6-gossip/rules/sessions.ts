@@ -3,14 +3,17 @@ import type { Call, Duty, Fact, Heard, Session, Write } from './calls.ts';
 /** What a session learns in one call. */
 export type Sighting = {
   readonly writes: readonly Write[];
-  /** The writes that it knows to be ended. */
+  /** The writes that the session now knows to be superseded. */
   readonly ended: readonly Write[];
 };
 
-/** Which duties sessions bring with them. */
+/** Which session guarantees are enforced: `session-goes-forward` and `causes-first`. */
 export type Guarantees = { readonly seen: boolean; readonly causes: boolean };
 
-/** The session after an answer. The one before stays as it is: it holds the causes of writes. */
+/**
+ * Returns the session's state after an answer. The previous state isn't modified, because writes
+ * use it as the record of their causal dependencies.
+ */
 export function continueSession(
   call: Call,
   { writes, ended }: Sighting,
@@ -20,7 +23,7 @@ export function continueSession(
   const { session, node } = call;
   const duties = new Map<Fact, Duty>(session?.duties);
   for (const effect of guarantees.causes ? writes : []) {
-    // The causes of a write that the session knows of are there already.
+    // If the session already depends on this write, it also has the write's dependencies.
     if (duties.has(effect.arrived)) continue;
     for (const [fact, { call: learnedIn }] of effect.call.session?.duties ?? [])
       if (!duties.has(fact)) duties.set(fact, { kind: 'cause', call, effect, learnedIn });

@@ -1,4 +1,4 @@
-/** Calls and their answers in words, for reports and timelines. */
+/** Formats calls and answers for reports and timelines. */
 import type { NodeId } from '#harness';
 import type { Change, Found, Query } from '../../../../labs/lab6-gossip/types.ts';
 import type { Evidence } from '../../../kit/monitor.ts';
@@ -23,19 +23,19 @@ export function listSome(words: readonly string[]): string {
 export const describeFound = (found: Found): string =>
   typeof found === 'number' ? String(found) : `[${listSome(found.map(quote))}]`;
 
-/** `cart "basket"`. */
+/** For example, `cart "basket"`. */
 export function describeKey(request: Query | Change): string {
   const { type, key } = toQuery(request);
   return `${type} ${quote(key)}`;
 }
 
-/** `A read of cart "basket" on n1`. */
+/** For example, `A read of cart "basket" on n1`. */
 export const describeRead = ({ node, request }: Call): string =>
   `A read of ${describeKey(request)} on ${node}`;
 
 const PREPOSITIONS = { add: 'to', remove: 'from', put: 'into' } as const;
 
-/** `add "tea" to "basket"`. */
+/** For example, `add "tea" to "basket"`. */
 export function describeRequest(request: Query | Change, session: string | null = null): string {
   const [who, key] = [session === null ? '' : `${session}: `, quote(request.key)];
   if (!('kind' in request)) return `${who}read ${key}`;
@@ -52,18 +52,18 @@ function describeCall({ request, sessionName, found, outcome }: Call): string {
   return asked + answer + (shown === undefined ? '' : `; a read just before it returned ${shown}`);
 }
 
-/** Returns one proof row for each call, in time order. */
+/** Returns a row of evidence for each call, in chronological order. */
 export const prove = (...calls: readonly (Call | undefined)[]): Evidence[] =>
   [...new Set(calls)]
     .filter((call) => call !== undefined)
     .toSorted((a, b) => a.at - b.at)
     .map((call) => cite(call.event, () => describeCall(call)));
 
-/** The calls that a reader needs to believe a duty. */
+/** Returns the calls that a report cites as evidence for an obligation. */
 export const listCallsOf = (duty: Duty): Call[] =>
   duty.kind === 'cause' ? [duty.learnedIn, duty.effect.call, duty.call] : [duty.call];
 
-/** Says why a replica must have `what`, such as "this add". */
+/** Explains why a replica must have `what`, a phrase such as "that add". */
 export function describeDuty(duty: Duty, { node, sessionName }: Call, what: string): string {
   const { node: other, at } = duty.call;
   switch (duty.kind) {

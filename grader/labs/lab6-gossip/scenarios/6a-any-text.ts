@@ -11,7 +11,7 @@ export default defineScenario({
   async run(story) {
     const { dice } = story;
     const replicas = await setUpReplicas(story);
-    // Keys and items come from the same texts, so that a program which joins them confuses some.
+    // Keys and items share a pool of strings, to cause collisions if a program concatenates them.
     const texts = dice.shuffled(AWKWARD_KEYS).filter((_, i) => i % 2 === 0);
     const keys = [...drawKeys(dice, 8, { maxLength: 200 }), '__proto__', 'constructor', ''];
     const separator = dice.pick([' ', ',', ':', '/', '|', '-', '']);

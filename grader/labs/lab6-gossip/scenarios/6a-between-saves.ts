@@ -14,11 +14,11 @@ export default defineScenario({
     const [a] = replicas;
     crashAfterUnusualSaves(story);
     story.on('crash', () => story.witness('crashed'));
-    // Its peers must not give a replica back what it has lost, before a read notices that.
+    // Read right after a restart, before peers can restore any writes that the replica lost.
     story.on('start', ({ life }) => {
       if (life > 1) void story.sleep(0).then(() => story.readEverywhere());
     });
-    // A program may compact its saves after many of them. The final check adds the last two.
+    // Write enough to trigger compaction, leaving 2 of the 200 allowed writes for the final check.
     for (let i = 1; i <= 198; i++) {
       await story.add(dice.chance(0.8) ? a : dice.pick(replicas), `cart${i % 3}`, `v${i}`);
       await story.sleep(dice.between(10, 100));

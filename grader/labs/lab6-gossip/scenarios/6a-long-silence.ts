@@ -14,11 +14,11 @@ export default defineScenario({
     const [a, b, c] = await setUpReplicas(story);
     await story.add(a, 'basket', 'tea');
     await story.untilShownEverywhere('basket', 'tea');
-    // A program may fall asleep when all agree, or give up on a peer that is silent.
+    // Catch programs that stop gossiping once replicas agree, or give up on a silent peer.
     await story.sleep(drawDuration(dice, 100, 60_000));
     nemesis.isolate(a);
     await story.add(a, 'basket', 'jam');
-    // It misses little for a long time, or so much that the first write is far behind the last.
+    // The isolated replica misses either one write for a long time, or a large number of writes.
     const isLong = seedNumber(story) % 2 === 1;
     for (let i = 1; i <= (isLong ? 1 : 150); i++)
       await story.add(i % 10 === 0 ? c : b, 'wishes', `w${i}`);

@@ -15,7 +15,7 @@ export default defineScenario({
     await story.untilShown(a, 'basket', 'tea');
     const isolation = nemesis.isolate(a);
     if (isNthSeed(story, 2)) await restartAgainAndAgain(story, a, OVER_256);
-    // The last add must not get the name of an earlier one.
+    // An add after a restart must not reuse the ID of an earlier add.
     for (const item of ['jam', 'egg', 'oil']) {
       await story.restart(a);
       await story.read(a, 'basket');
@@ -26,7 +26,7 @@ export default defineScenario({
     const absence = nemesis.isolate(c);
     isolation.end();
     await story.untilShown(b, 'basket', 'oil');
-    // Now only the disk of one replica can bring these adds to the third.
+    // After this, c can receive the adds only if b saved them to disk.
     nemesis.crash(a);
     await story.restart(b);
     absence.end();

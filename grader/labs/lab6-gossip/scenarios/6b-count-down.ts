@@ -13,14 +13,14 @@ export default defineScenario({
     story.on('deliver', ({ copy }) => story.witness('again', copy > 0));
     const replicas = await setUpReplicas(story);
     nemesis.setDials({ ...reorderingLink, duplication: 0.5 });
-    // Each sum of powers of -3 has only one explanation. Every replica counts up and down.
+    // Each subset of powers of -3 has a unique sum. Three replicas each count both up and down.
     const amounts = Array.from({ length: 9 }, (_, i) => (-3) ** i);
     for (const [i, by] of amounts.entries()) {
       await story.increment(replicas[i % 3] ?? '', 'stock', by);
       await story.sleep(500);
       await story.readEverywhere();
     }
-    // This sum comes back to a value that it has had.
+    // This counter returns to an earlier value.
     const node = dice.pick(replicas);
     for (const by of [5, 0, -5]) {
       await story.increment(node, 'seats', by);

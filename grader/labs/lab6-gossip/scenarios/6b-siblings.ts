@@ -18,7 +18,7 @@ export default defineScenario({
     const { nemesis } = story;
     const [a, b, c] = await setUpReplicas(story);
     const isolation = nemesis.isolate(a);
-    // One side writes more often, so that a counter of versions cannot pass for an order.
+    // One side writes twice, to catch programs that let the higher version number win.
     for (const colour of ['pink', 'red']) await story.put(a, 'colour', colour);
     await story.put(b, 'colour', 'blue');
     for (const node of [a, b]) await story.put(node, 'size', 'large');
@@ -29,13 +29,13 @@ export default defineScenario({
     nemesis.isolate(a);
     await story.put(c, 'colour', 'violet');
     await story.put(c, 'size', 'small');
-    // A put of the value that a register has is a new write, which the other put has not seen.
+    // Putting the current value again is a new write, so it must survive the concurrent put.
     await story.put(a, 'size', 'large');
     await story.readEverywhere();
     await healAndConverge(story);
     await endOneOfTwins(story, 'put');
     if (!isNthSeed(story, 2)) return;
-    // Each two of these puts read the same if key and value are joined.
+    // These puts collide in pairs if a program concatenates key and value.
     for (const pair of splitTexts().flat()) await story.put(a, ...pair);
   },
 });

@@ -1,7 +1,7 @@
 import { defineScenario, healAndConverge, setUpReplicas, type GossipStory } from '#kit/lab6';
 import { drawKeys, isNthSeed, splitTexts } from '#kit/wide';
 
-/** Two carts and their items read the same if they are joined. Only one item is removed. */
+/** Adds pairs of items that collide if key and item are concatenated, and removes one of each. */
 async function removeSplitTexts(story: GossipStory, node: string): Promise<void> {
   for (const [kept, removed] of splitTexts()) {
     for (const pair of [kept, removed]) await story.add(node, ...pair);
@@ -21,7 +21,7 @@ export default defineScenario({
   async run(story) {
     const { dice } = story;
     const [a, b] = await setUpReplicas(story);
-    // With more than nine writes, the name of one may also be a part of another's name.
+    // With more than nine writes, one write's ID may also be a prefix of another's.
     const texts = dice.shuffled([...new Set(['', '__proto__', ...drawKeys(dice, 24)])]);
     for (const text of texts) {
       await story.add(a, 'basket', text);

@@ -32,14 +32,14 @@ export default defineScenario({
     await story.add(c, 'basket', 'jam');
     await story.restart(b);
     await story.readEverywhere();
-    // A program may forget a remove after some time, or when its cart is empty.
+    // Catch programs that discard a tombstone after a timeout, or when the cart becomes empty.
     await story.remove(b, 'basket', 'egg');
     if (isNthSeed(story, 2)) await removeManyAdds(story, b);
     await story.sleep(seedNumber(story) === 1 ? 620_000 : drawDuration(dice, 100, 100_000));
     story.witness('stale', await story.isShown(c, 'basket', 'tea'));
     isolation.end();
     await story.waitAndRead();
-    // The messages of the beginning arrive once more, when all replicas know of the removes.
+    // The final check then releases the duplicates held above, after the removes have spread.
     await story.restart(a);
   },
 });

@@ -16,7 +16,7 @@ export default defineScenario({
     await story.read(a, 'basket', 'alice');
     story.witness('stale', await story.isShown(b, 'basket', 'tea'));
     await story.read(b, 'basket', 'alice');
-    // These sessions have a token already, and see a write that their replica has from another.
+    // These sessions already have tokens when they read a write that came from another replica.
     await story.read(c, 'wishes', 'bob');
     await story.add(c, 'notes', 'hello', 'carol');
     await story.add(a, 'wishes', 'jam');

@@ -20,15 +20,15 @@ export default defineScenario({
     nemesis.isolate(a);
     await story.put(a, 'colour', 'mine', 'alice');
     await story.increment(a, 'likes', 1, 'bob');
-    // However long a replica is silent, and however old a token is, its writes still count.
+    // The guarantee must hold no matter how old the token is or how long its replica is silent.
     await story.sleep(isLongSilent ? dice.between(40_000, 400_000) : 0);
-    // This replica has more writes than the sessions have seen, but other ones.
+    // Give b more writes than the sessions have seen, to catch tokens that are just a count.
     for (const item of ['tea', 'jam', 'egg']) await story.add(b, 'basket', item);
     if (seedNumber(story) % 2 === 0) await story.restart(b);
     // The replica need not answer not-yet, because a token may carry the missing write.
     const isStale = !(await story.isShown(b, 'colour', 'mine'));
     await story.read(b, 'colour', 'alice');
-    // A call that is served in between must not make the token forget.
+    // If b serves other calls in between, the new token must still cover the earlier write.
     await story.add(b, 'basket', 'oil', 'alice');
     await story.read(b, 'basket', 'alice');
     await story.read(b, 'colour', 'alice');

@@ -17,19 +17,19 @@ export default defineScenario({
     const [a, b] = replicas;
     story.nemesis.isolate(a);
     let confirmed = 0;
-    // Each write has a key of its own, so a token cannot list the keys either.
+    // Use a different key for each write, so that a token that lists keys exceeds the size limit.
     for (let i = 1; i <= WRITES; i++) {
       if ((await story.put(a, `r${i}`, 'x', i % 10 === 0 ? 'bob' : 'alice')) === 'done')
         confirmed++;
       if (i % (WRITES / 2) === 0) await story.restart(a);
     }
     story.witness('served', confirmed === WRITES);
-    // However small the token is, it stands for the first write and for the last.
+    // Despite the size limit, the token must cover both the session's first write and its last.
     for (const key of ['r1', `r${WRITES - 1}`]) await story.read(b, key, 'alice');
     story.nemesis.endAllFaults();
     await story.sleep(31_000);
     await story.read(b, 'r1', 'alice');
-    // Only this scenario limits tokens, so they must not grow with reads or moves here either.
+    // No other scenario limits token size, so also check growth from reads and switching replicas.
     for (let i = 1; i <= WRITES; i++) await story.read(story.dice.pick(replicas), `r${i}`, 'carol');
   },
 });

@@ -20,7 +20,10 @@ type FindToken = (session: string | null) => Token;
 
 const wallets = new WeakMap<World, FindToken>();
 
-/** Keeps the token of each session from the moment of an answer: a crash may come before it. */
+/**
+ * Tracks each session's latest token. A token is recorded only when its answer reaches the client,
+ * because the replica may crash before then.
+ */
 function openWallet(world: World): FindToken {
   const tokens = new Map<string | null, Token>();
   const callers = new Map<number, string | null>();
@@ -37,7 +40,7 @@ function openWallet(world: World): FindToken {
   return findToken;
 }
 
-/** What a story calls: the replica, but with the names of sessions in the place of tokens. */
+/** Wraps a replica so that stories can pass session names instead of tokens. */
 function serveSessions(replica: Replica, life: LifeHandle, findToken: FindToken) {
   const refusePromise = (method: string, answer: unknown): unknown => {
     if (!(answer instanceof Promise)) return answer;
@@ -49,7 +52,7 @@ function serveSessions(replica: Replica, life: LifeHandle, findToken: FindToken)
   return {
     read,
     write(change: Change, session: string | null): unknown {
-      // In the same event as the write, so that no message can come between the two.
+      // Read in the same event as the write, so that no message can arrive in between.
       if (canEndWrites(change))
         life.probe(
           LOOK,
@@ -60,7 +63,7 @@ function serveSessions(replica: Replica, life: LifeHandle, findToken: FindToken)
   };
 }
 
-/** Without a world, all tokens are null. */
+/** Creates a replica's boot function. If `world` is omitted, every call gets a null token. */
 export function createReplicaBoot(program: NodeProgram, role: Plain, world?: World): BootNode {
   const config = copyPlain(role, 'role') as ReplicaConfig;
   const findToken: FindToken = world ? (wallets.get(world) ?? openWallet(world)) : () => null;

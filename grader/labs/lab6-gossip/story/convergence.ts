@@ -43,7 +43,7 @@ export async function untilConverged(
   }
 }
 
-/** Ends all faults and lets the writes spread. Only a final check makes it safe to stop early. */
+/** Ends all faults and waits for writes to spread. Stops early only if a final check follows. */
 export async function healAndConverge(story: GossipStory): Promise<void> {
   if (!story.hasFinalCheck) return story.healAndRead();
   story.nemesis.endAllFaults();

@@ -1,4 +1,4 @@
-/** The ending of Lab 6's scenarios. It only makes calls; the lab's usual rules judge them. */
+/** The final check of Lab 6's scenarios. It only makes calls, which the usual rules then check. */
 import type { NodeId } from '#harness';
 import type { Change, Query } from '../../../../labs/lab6-gossip/types.ts';
 import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';

@@ -20,16 +20,16 @@ import { createReplicaBoot } from './boot.ts';
 export type WriteResult = 'done' | 'not-yet' | 'cut-off';
 export type ReadResult = Found | 'not-yet' | 'cut-off';
 
-/** A list with so many replicas that a story can name its first five. */
+/** A list of replica IDs, typed so that a story can destructure up to five of them. */
 export type Cast = readonly [NodeId, NodeId, NodeId, NodeId, NodeId, ...NodeId[]];
 
 export type ReplicaSetup = {
-  /** Runs in the place of the submission, for a play. */
+  /** A program to run instead of the submission. Plays use this. */
   // oxlint-disable-next-line typescript/no-explicit-any -- the protocol is the program's
   readonly program?: (env: Env<any, any>, replicas: readonly NodeId[]) => Replica;
 };
 
-/** A little longer than the rules allow, so that it is a rule which ends a story's wait. */
+/** Slightly longer than SPREAD_TIME, so that a slow program violates a rule before we give up. */
 export const PATIENCE: Millis = SPREAD_TIME + 500;
 
 /** Lab 6's stories: clients call replicas directly. A session is a name, such as 'alice'. */
@@ -49,9 +49,9 @@ export class GossipStory extends Story {
   readonly #scenario: Scenario | undefined;
   readonly #program: NodeProgram;
   readonly #queries = new Map<Key, Query>();
-  /** How to end each call that has no answer so far. */
+  /** Maps each pending call's completion callback to the replica that was called. */
   readonly #open = new Map<() => void, NodeId>();
-  /** For reads and for writes: how many were answered, and how long the quickest took. */
+  /** For each method, the number of answered calls and the shortest response time. */
   readonly #answered = new Map<string, { readonly count: number; readonly quickest: Millis }>();
 
   constructor(
@@ -170,7 +170,10 @@ export class GossipStory extends Story {
     this.#answered.set(method, { count: count + 1, quickest: Math.min(quickest, time) });
   }
 
-  /** How long every read, or every write, has taken; 0 if a pause or a slow disk can explain it. */
+  /**
+   * The minimum latency of reads or of writes, whichever is greater. It is 0 if a pause or a slow
+   * disk could explain the latency.
+   */
   get slowCallTime(): Millis {
     const slow = [...this.#answered.values()].filter((one) => one.count > 4 && one.quickest > 50);
     return Math.max(0, ...slow.map(({ quickest }) => quickest));
@@ -233,7 +236,7 @@ export class GossipStory extends Story {
     return this.until(() => this.witnessed.has(name), PATIENCE);
   }
 
-  /** Reads everything now, a few times while the replicas catch up, and when they must have. */
+  /** Reads every key now, twice while writes spread, and again after the 30 s deadline. */
   async waitAndRead(): Promise<void> {
     for (const ms of [0, 300, 1500, PATIENCE]) {
       await this.sleep(ms);

@@ -1,4 +1,4 @@
-/** The vocabulary of Lab 6's scenarios. */
+/** The API for writing Lab 6 scenarios. */
 import { defaultMessageName } from '#harness';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
@@ -18,7 +18,7 @@ export { runSwarm, type SwarmOptions } from './swarm.ts';
 export { endBeforeArrival, endOneOfTwins } from './merge-stories.ts';
 export { crashAfterUnusualSaves } from './unusual-saves.ts';
 
-/** Checks the shape of a scenario, and gives its story the words of a replicated store. */
+/** Defines a type-checked scenario whose `run` function receives a `GossipStory`. */
 export const defineScenario = createDefineScenario<GossipStory>();
 
 export const kit: LabKit = {

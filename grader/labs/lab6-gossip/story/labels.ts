@@ -12,7 +12,7 @@ function describeAnswer(method: string, answer: Plain): string {
   return token === null ? result : `${result}, token ${formatData(token)}`;
 }
 
-/** Messages and saves are shown as plain data: their form is the student's. */
+/** Messages and saves are shown as plain data, because students choose their own formats. */
 export const labels: TimelineLabels = guardLabels({
   foldsRepeats: true,
   describe: describeAnyMessage,

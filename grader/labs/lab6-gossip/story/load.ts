@@ -18,7 +18,7 @@ const COST_TITLES = {
   longest: { title: 'longest delay', unit: 'ms' },
 } as const satisfies Costs;
 
-/** The fields of a scenario that has limits. Its report shows each cost that has a reference. */
+/** Builds a scenario's cost limits. The report shows each cost that has a reference value. */
 export function limitCosts(
   limits: GossipCosts,
   references: GossipCosts,
@@ -32,13 +32,13 @@ export function limitCosts(
 }
 
 export type CostCount = {
-  /** Messages and bytes count while `act` runs. */
+  /** Counts the messages and bytes sent while `act` runs. */
   countTraffic(act: () => Promise<void>): Promise<void>;
-  /** Hands the costs so far to the report. */
+  /** Adds the costs measured so far to the report, and returns them. */
   report(): GossipCosts;
 };
 
-/** Call it before the replicas start. */
+/** Starts measuring costs. Call this before starting the replicas. */
 export function measureCosts(story: GossipStory): CostCount {
   const meter = new CostMeter();
   story.world.observe((event) => meter.observe(event));
@@ -56,11 +56,11 @@ export function measureCosts(story: GossipStory): CostCount {
 }
 
 export type LoadOptions = {
-  /** 25, unless you say fewer. */
+  /** The number of replicas. The default and maximum is 25. */
   readonly replicas?: number;
   /**
-   * First one replica is cut off for a second, and restarts. Then, after a fifth of the adds, the
-   * replica that is sending most bytes crashes for ever.
+   * Whether to inject faults. First, one replica is isolated for a second and restarted. Then,
+   * after a fifth of the adds, the replica that is sending the most bytes crashes permanently.
    */
   readonly crashesBusiest?: boolean;
 } & Parameters<GossipStory['startReplicas']>[1];
@@ -70,7 +70,7 @@ const TIMED_ADDS = 50;
 const CRASH_BEFORE_ADD = 100;
 const CARTS = 100;
 const ADD_INTERVAL: Millis = 20;
-/** Before the first add, and after the last. Only the traffic of the second pause counts. */
+/** The idle time before the first add and after the last. Traffic counts only in the latter. */
 const PAUSE: Millis = 2000;
 
 type Item = { readonly node: NodeId; readonly key: string; readonly value: string };
@@ -78,7 +78,7 @@ type Item = { readonly node: NodeId; readonly key: string; readonly value: strin
 async function crashBusiest(story: GossipStory, add: (item: Item) => Promise<void>): Promise<void> {
   const { dice, nemesis, replicas, world } = story;
   const crashTime = story.now() + CRASH_BEFORE_ADD * ADD_INTERVAL - 1;
-  // A program may choose another protocol for many replicas, which must repair and save, too.
+  // A program may use a different protocol in large clusters, so retest repair and persistence.
   const victim = dice.pick(replicas);
   const isolation = nemesis.isolate(victim);
   await add({ node: victim, key: 'cart1', value: 'item-made-apart' });
@@ -96,7 +96,7 @@ async function crashBusiest(story: GossipStory, add: (item: Item) => Promise<voi
   (story.hasFinalCheck ? world : nemesis).beginFault({ kind: 'crash', node });
 }
 
-/** Most adds are not timed, so a replica might drop them, or be slow with them. */
+/** Waits for every add to spread, so that a program can't drop or delay the untimed ones. */
 async function awaitAll(story: GossipStory, items: readonly Item[]): Promise<void> {
   const since = story.now();
   const carts = new Map<string, string[]>();
@@ -114,7 +114,7 @@ async function awaitAll(story: GossipStory, items: readonly Item[]): Promise<voi
   await Promise.all(story.replicas.filter((node) => story.isUp(node)).map(awaitOn));
 }
 
-/** Starts the replicas, makes 500 adds in 10 s, and follows 50 of them to the last replica. */
+/** Starts the replicas, makes 500 adds in 10 s, and times how long 50 of them take to spread. */
 export async function runLoad(story: GossipStory, options: LoadOptions = {}): Promise<GossipCosts> {
   const { replicas = 25, crashesBusiest = false } = options;
   const { dice } = story;
@@ -150,7 +150,7 @@ export async function runLoad(story: GossipStory, options: LoadOptions = {}): Pr
       followed.push(follow(item, timed.has(i)));
       await story.sleep(ADD_INTERVAL);
     }
-    // An add that returns late must not be free.
+    // Wait for slow adds, so that their traffic is counted too.
     while (open > 0) await story.sleep(ADD_INTERVAL);
     await story.sleep(PAUSE);
   });

@@ -1,4 +1,4 @@
-/** Stories that are the same for a cart and for a register. */
+/** Test sequences that work for both carts and registers. */
 import { isNthSeed } from '../../../kit/wide/index.ts';
 import { healAndConverge } from './convergence.ts';
 import type { GossipStory } from './gossip-story.ts';
@@ -10,8 +10,9 @@ const endWrite = (story: GossipStory, kind: Kind, node: string, key: string, tex
   kind === 'add' ? story.remove(node, key, text) : story.put(node, key, 'new');
 
 /**
- * Starts three replicas. One of them may hear of the end of a write before it hears of the write.
- * @returns whether the write reached the replica that ended it
+ * Starts three replicas, and lets one of them receive a remove or put before the write that it
+ * supersedes.
+ * @returns whether the original write reached the replica that superseded it
  */
 export async function endBeforeArrival(story: GossipStory, kind: Kind): Promise<boolean> {
   const [a, b, c] = story.variesSetup
@@ -22,10 +23,10 @@ export async function endBeforeArrival(story: GossipStory, kind: Kind): Promise<
   const cut = story.partition([b], [c]);
   await story[kind](a, key, 'old');
   const hasArrived = await story.untilShown(b, key, 'old');
-  // What the second replica passes on by itself is lost by now.
+  // Wait until b has tried to forward the write, so that the partition drops those messages.
   await story.sleep(story.dice.between(500, 1500));
   cut.end();
-  // Or the third replica could ask for the write while a slow call is still ending it.
+  // Otherwise, c could fetch the original write while a slow remove or put is still running.
   if (isNthSeed(story, 2)) story.nemesis.cutOneWay(c, b);
   await endWrite(story, kind, b, key, 'old');
   await story.sleep(1000);
@@ -34,8 +35,8 @@ export async function endBeforeArrival(story: GossipStory, kind: Kind): Promise<
 }
 
 /**
- * Two replicas write the same text apart, and a third gets both writes. Then the first replica ends
- * its own write. The text must stay, so the third must have kept both.
+ * Two partitioned replicas write the same value, and a third receives both writes. The first
+ * replica then supersedes its own write. The value must remain, so the third must have kept both.
  */
 export async function endOneOfTwins(story: GossipStory, kind: Kind): Promise<void> {
   const { dice, nemesis } = story;

@@ -11,7 +11,7 @@ export type SetupOptions = {
   readonly allowsBacklog?: boolean;
 };
 
-/** Holding a copy restarts the 30 s of `spreads`, and waits have little time to spare. */
+/** Kept short, because holding a copy resets the 30 s deadline and waits have little slack. */
 const COPY_WINDOW: Millis = 300;
 
 /** Copies some of the messages that follow a write, for the final check to deliver. */

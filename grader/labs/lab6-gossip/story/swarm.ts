@@ -1,4 +1,4 @@
-/** Random calls in a random world: as wide as the contract. */
+/** Lab 6's randomized test: random calls and faults that cover everything the contract allows. */
 import { reorderingLink, unreliableLink, type Dice, type FaultKind, type NodeId } from '#harness';
 import type { Change, Query } from '../../../../labs/lab6-gossip/types.ts';
 import { drawBadNetwork } from '../../../kit/bad-network.ts';
@@ -12,13 +12,13 @@ import {
 import type { GossipStory } from './gossip-story.ts';
 
 export type SwarmOptions = {
-  /** One key for each entry. */
+  /** The data type of each key that the swarm uses. */
   readonly types: readonly Query['type'][];
   readonly hasRemoves?: boolean;
   readonly hasSessions?: boolean;
 };
 
-/** What has happened, for witnesses. */
+/** Statistics about a run, which scenarios use in their witnesses (coverage conditions). */
 export type SwarmCounts = { writes: number; cutOff: number; moves: number };
 
 type Client = { readonly session: string | undefined; node: NodeId; isBusy: boolean };
@@ -43,7 +43,7 @@ function drawFault(dice: Dice, replicas: readonly NodeId[]): FaultKind {
   ]);
 }
 
-/** Strikes after each kind of message and save, and copies of messages that come much later. */
+/** Injects network faults, faults after each kind of message and save, and late duplicates. */
 function harassReplicas(story: GossipStory): void {
   const { dice, nemesis, replicas } = story;
   const lossy = { loss: 0.4, duplication: 0.3 };
@@ -54,7 +54,7 @@ function harassReplicas(story: GossipStory): void {
   run.on('start', () => run.soon(100, () => copies.release(run.dice.integer(0, 5))));
 }
 
-/** Draws changes. Some texts and amounts come again and again, and the others only once. */
+/** Returns a generator of random writes, which mixes repeated and unique values and amounts. */
 function createChangeDrawer(dice: Dice, hasRemoves: boolean): (query: Query) => Change {
   const common = dice.chance(0.5) ? drawKeys(dice, 3) : ['tea', 'jam', 'egg'];
   const repeats = hasRemoves ? dice.pick([0.5, 0.9]) : 0.2;
@@ -78,7 +78,7 @@ function createChangeDrawer(dice: Dice, hasRemoves: boolean): (query: Query) => 
   };
 }
 
-/** Long enough for a program to give up on a peer, or to forget a remove. */
+/** Partitions a replica for long enough that a program might give up on it or forget a remove. */
 async function keepApart(story: GossipStory): Promise<void> {
   const [node = '', ...others] = story.dice.shuffled(story.replicas);
   const lasting = drawDuration(story.dice, 5000, 70_000);
@@ -100,7 +100,7 @@ async function endSwarm(
   await story.readEverywhere();
 }
 
-/** Makes some calls on one replica, each after the answer to the one before. */
+/** Makes a sequence of calls on the client's current replica, one at a time. */
 async function visit(
   story: GossipStory,
   client: Client,
@@ -119,8 +119,9 @@ async function visit(
 }
 
 /**
- * A new session is never refused, so it is the one that finds a write without its causes. Between
- * slow reads the causes often arrive, so more sessions must look.
+ * Decides whether to use a new session. New sessions are never rejected, so they can expose a write
+ * whose dependencies are missing. If reads are slow, the dependencies often arrive between two
+ * reads, so we need more new sessions.
  */
 const drawIsGuest = (story: GossipStory, hasSessions: boolean): boolean =>
   story.dice.chance(hasSessions && story.slowCallTime > 0 ? 0.6 : 0.25);
@@ -143,10 +144,10 @@ export async function runSwarm(story: GossipStory, options: SwarmOptions): Promi
   const [drawnPace, longCutAt] = [dice.pick([10, 150, 150, 400]), dice.integer(0, 4 * VISITS)];
   const counts: SwarmCounts = { writes: 0, cutOff: 0, moves: 0 };
   for (let i = 0; i < VISITS; i++) {
-    // Or all visits and faults could pass while the replicas are still starting.
+    // Wait for busy replicas, or the whole workload could finish while they are still starting.
     const stall = i % 10 === 1 ? Math.max(...replicas.map((node) => story.busyFor(node))) : 0;
     if (stall > 1000) await story.sleep(stall);
-    // Slow calls must not outlast the faults, nor keep the clients from their next visits.
+    // Slow down for slow programs, so that faults outlast calls and clients don't skip visits.
     const pace = Math.max(drawnPace, Math.min(4 * story.slowCallTime, MAX_PACE));
     if (i === longCutAt) await keepApart(story);
     await story.sleep(dice.chance(0.1) ? 0 : dice.between(0, pace));
@@ -154,7 +155,7 @@ export async function runSwarm(story: GossipStory, options: SwarmOptions): Promi
       nemesis.beginFault(drawFault(dice, replicas), { for: pace * dice.between(0.3, 20) });
     const client = drawIsGuest(story, hasSessions) ? createClient(`guest${i}`) : dice.pick(clients);
     if (client.isBusy) continue;
-    // The first client stays at home, where it must always be served. The second only reads.
+    // The first session never moves, so it must always be served. The second only reads.
     if (!hasSessions || (client !== clients[0] && dice.chance(0.4))) {
       client.node = dice.pick(replicas);
       counts.moves++;
@@ -167,7 +168,7 @@ export async function runSwarm(story: GossipStory, options: SwarmOptions): Promi
     const writes = !isReader && dice.chance(0.65) ? [drawChange(dice.pick(queries))] : [];
     void visit(story, client, [...reads, ...writes], counts);
     if (!dice.chance(0.06)) continue;
-    // A save takes 1 ms: this crash comes within it, or just after the answer.
+    // A save takes 1 ms, so this crash happens during the save or just after the answer.
     await story.sleep(dice.between(0, 1.5));
     nemesis.crash(client.node, { for: drawDuration(dice, 1, 400) });
   }

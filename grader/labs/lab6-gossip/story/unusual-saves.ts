@@ -3,12 +3,13 @@ import { kindOfSave } from '../../../kit/wide/event-kinds.ts';
 import { followRun } from '../../../kit/wide/index.ts';
 import type { GossipStory } from './gossip-story.ts';
 
-/** A program that names its cells after keys or writes has a new kind of save every time. */
+/** Caps the crashes: if cells are named after keys or writes, every save looks like a new kind. */
 const MAX_CRASHES = 40;
 
 /**
- * Until the world is calm, a replica crashes at the end of its first two saves of each form, before
- * its next save begins. So a rare step that needs two saves, such as a compaction, is cut in two.
+ * Crashes each replica right after its first two saves of each kind, until faults end. The crash
+ * comes before the next save starts, so it interrupts rare operations that need two saves, such as
+ * compaction.
  */
 export function crashAfterUnusualSaves(story: GossipStory): void {
   const counts = new Map<string, number>();

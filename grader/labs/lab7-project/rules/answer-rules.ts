@@ -1,4 +1,4 @@
-/** Judges each answer by the earlier calls of its key. */
+/** Checks each answer against the history of calls on the same key. */
 import {
   checkStore,
   type EventOf,
@@ -47,7 +47,7 @@ export class AnswerRules implements Monitor {
     this.#open.delete(event.call);
     call.answered = event;
     call.end = this.#events++;
-    // A put can take effect just before its answer, so that answer alone breaks no rule.
+    // A put can take effect just before it returns, so its return alone can't violate a rule.
     if (event.method !== 'put') this.#judge(call, event.value);
   }
 

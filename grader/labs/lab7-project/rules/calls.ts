@@ -1,28 +1,28 @@
-/** The calls of a run, and what its servers claim: all that the rules of Lab 7 look at. */
+/** Types and formatting for what Lab 7's rules observe: client calls and claimed faults. */
 import { shorten, type EventOf, type Plain } from '#harness';
 import type { Fault } from '../../../../labs/lab7-project/types.ts';
 import type { Evidence } from '../../../kit/monitor.ts';
 import { cite } from '../../../kit/values.ts';
 
-/** The probe of each new life. */
+/** The probe that records a server's claimed faults each time it starts. */
 export const CLAIM = 'claim';
 export type ClaimProbe = { readonly survives: readonly Fault[]; readonly servers: number };
 
 export type Call = {
   readonly asked: EventOf<'invoke'>;
-  /** The places of its two events among all calls and answers: times may be equal. */
+  /** `begin` and `end` are sequence numbers, because events may have the same timestamp. */
   readonly begin: number;
   end: number;
   answered?: EventOf<'return'>;
 };
 
-/** The text that a call would write, or propose. */
+/** Returns the value that a call tries to write or propose. */
 export const findWritten = ({ method, args }: EventOf<'invoke'>): Plain | undefined =>
   method === 'get' ? undefined : args.at(-1);
 
 const MAX_QUOTED = 30;
 
-/** Of a long text both ends are shown, because two keys may differ only in their last letter. */
+/** Quotes a value. Long strings keep both ends, since keys may differ only at the end. */
 export function quote(value: Plain): string {
   if (typeof value !== 'string') return shorten(value);
   const isLong = value.length > MAX_QUOTED;

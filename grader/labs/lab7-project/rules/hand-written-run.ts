@@ -1,4 +1,4 @@
-/** A hand-written run of calls. It has no messages: the rules do not read them. */
+/** Builds traces of calls for the rule tests. Messages are omitted: the rules don't read them. */
 import { describe, expect, test } from 'vitest';
 import type { NodeId, Plain } from '#harness';
 import type { Fault } from '../../../../labs/lab7-project/types.ts';
@@ -13,7 +13,7 @@ export class HandWrittenCalls extends HandWrittenRun {
     super(lab7Rules.monitors, {});
   }
 
-  /** Starts n1, n2, … of so many servers. */
+  /** Starts the first `started` servers of the cluster, each claiming to survive these faults. */
   claim(survives: readonly Fault[], servers = 3, started = servers): this {
     for (let i = 1; i <= started; i++)
       this.start(`n${i}`).probe(`n${i}`, CLAIM, { survives, servers });
@@ -26,7 +26,7 @@ export class HandWrittenCalls extends HandWrittenRun {
     return this.emit({ type: 'invoke', node, life: this.life(node), ...call, args });
   }
 
-  /** Answers the last call of this server. No time passes, so only the order of events counts. */
+  /** Answers this server's latest call. No time passes, so only the order of events matters. */
   answer(node: NodeId, value: Plain = null): this {
     const call = this.#open.get(node) ?? { call: -1, method: '' };
     return this.emit({ type: 'return', node, life: this.life(node), ...call, value });
@@ -50,7 +50,7 @@ type Case = readonly [title: string, run: (run: HandWrittenCalls) => HandWritten
 const listBroken = ([, run]: Case): string[] =>
   run(new HandWrittenCalls()).violations.map(({ rule }) => rule);
 
-/** Each legal run is one that almost breaks the rule. */
+/** Tests a rule with runs that violate it, and with legal runs that come close to violating it. */
 export function describeRule(rule: string, broken: readonly Case[], legal: readonly Case[]): void {
   describe(`the rule ${rule}`, () => {
     test.each(broken)('is broken if %s', (...one) => expect(listBroken(one)).toEqual([rule]));

@@ -1,4 +1,4 @@
-/** The rule book of Lab 7. */
+/** Lab 7's rules and the monitors that check them. */
 import type { RuleBook } from '../../../kit/monitor.ts';
 import { ANSWER_RULES, AnswerRules } from './answer-rules.ts';
 import { ProgressRule } from './progress-rule.ts';

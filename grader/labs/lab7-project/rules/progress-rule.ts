@@ -1,4 +1,7 @@
-/** A shortened or own story may lack what a calm needs, so this rule checks that by itself. */
+/**
+ * Checks the rule `majority-answers`. A shrunk run or a custom story may declare a fault-free
+ * period while faults remain, so this monitor verifies that enough servers are up and connected.
+ */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { ANSWER_TIME } from '../../../../labs/lab7-project/types.ts';
 import { isDisturbance } from '../../../kit/disturbances.ts';
@@ -6,10 +9,10 @@ import type { Monitor, MonitorContext } from '../../../kit/monitor.ts';
 import { formatMs, joinNames } from '../../../kit/values.ts';
 import { CLAIM, describeCall, proveCall, type ClaimProbe } from './calls.ts';
 
-/** A call that waits less for its server, as for a save, is not late for that reason. */
+/** Reports mention a call's queueing delay only if it is at least this long. */
 const LONG_WAIT: Millis = 1000;
 
-/** How many servers the others must do without. */
+/** Returns how many unavailable servers the program must tolerate, given its claim. */
 export function countSpare({ survives, servers }: ClaimProbe): number {
   if (survives.includes('death')) return Math.floor((servers - 1) / 2);
   return survives.includes('failover') ? 1 : 0;
@@ -19,9 +22,11 @@ export class ProgressRule implements Monitor {
   readonly #context: MonitorContext;
   readonly #open = new Map<number, EventOf<'invoke'>>();
   readonly #claims = new Map<NodeId, ClaimProbe>();
-  /** Another object for each calm: a deadline holds only in the calm in which it was set. */
+  /**
+   * The current fault-free period. A deadline applies only within the period in which it was set.
+   */
   #calm: { readonly since: Millis } | undefined;
-  /** A sleep that has begun on a slow clock stays long, even after the clock is right again. */
+  /** A sleep that starts on a slow clock keeps its length even after the clock recovers. */
   #longSleepsEnd: Millis = 0;
 
   constructor(context: MonitorContext) {
@@ -54,7 +59,7 @@ export class ProgressRule implements Monitor {
   #setDeadline(asked: EventOf<'invoke'>): void {
     const calm = this.#calm;
     if (!calm) return;
-    // The client waits also while the server is too busy to take its call.
+    // Time spent waiting for a busy server to accept the call counts toward the deadline.
     const begin = Math.max(calm.since, asked.waitsSince ?? asked.at);
     const deadline = Math.max(begin + ANSWER_TIME, this.#longSleepsEnd);
     this.#context.after(Math.max(0, deadline - this.#context.now()), () => {

@@ -1,4 +1,4 @@
-/** The rules of Lab 7, in the order in which violations of one event are said: causes first. */
+/** Lab 7's rules. Violations at the same event are reported in this order, causes first. */
 import type { Rule } from '../../../kit/monitor.ts';
 
 const WHO_HAD_IT =

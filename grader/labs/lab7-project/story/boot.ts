@@ -10,7 +10,7 @@ import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 import { joinNames } from '../../../kit/values.ts';
 import { CLAIM, quote, type ClaimProbe } from '../rules/calls.ts';
 
-/** The step is not started unless the program claims these faults. */
+/** The faults that a program must claim, or else the step is graded as "not started". */
 export type Need = { readonly step: string; readonly claims: readonly string[] };
 export type ServerRole = Config & { readonly need?: Need };
 
@@ -20,7 +20,7 @@ const SERVICES: Readonly<Record<Workload, readonly [creator: string, ...methods:
   store: ['createStore', 'get', 'put', 'cas'],
 };
 
-/** @throws TypeError for a claim of another form: a misspelled fault must not look unclaimed */
+/** @throws TypeError if the claim is malformed, so that a misspelled fault isn't ignored */
 function readClaim(claim: unknown, creator: string): Fault[] {
   const survives: unknown = (claim as { survives?: unknown } | null | undefined)?.survives;
   if (!Array.isArray(survives))
@@ -38,7 +38,7 @@ function readClaim(claim: unknown, creator: string): Fault[] {
   return FAULTS.filter((fault) => survives.includes(fault));
 }
 
-/** The functions keep their `this`, so a server may be an instance of a class. */
+/** Binds the API methods to the server, so that the server can be a class instance. */
 function bindMethods(server: NodeApi, creator: string, methods: readonly string[]): NodeApi {
   const bound = methods.map((name) => {
     const method: unknown = server[name];

@@ -5,12 +5,12 @@ import type { Need } from './boot.ts';
 import type { Cast, ProjectStory } from './project-story.ts';
 import { varyBacklog } from './setup.ts';
 
-/** Reads and writes in the words of any of the three services, so that they share their worlds. */
+/** A common read/write interface to the three services, which lets them share scenarios. */
 export class Client {
   readonly story: ProjectStory;
   readonly workload: Workload;
   readonly #need: Need | undefined;
-  /** What a cas expects: the last value that this client knows a key to have held. */
+  /** The last value that this client saw for each key, used as the expected value in `cas`. */
   readonly #known = new Map<Key, Value>();
   #values = 0;
 
@@ -20,7 +20,7 @@ export class Client {
     this.#need = need;
   }
 
-  /** Returns the servers in a drawn order, so that no program can count on the part of n1. */
+  /** Starts the servers, and shuffles their IDs so that programs can't predict each one's role. */
   async startServers(count: number): Promise<Cast> {
     const setup = this.#need ? { need: this.#need } : {};
     const servers = await this.story.startServers(this.workload, count, setup);
@@ -28,8 +28,8 @@ export class Client {
   }
 
   /**
-   * No two writes have the same value, so each answer names one write. After the first seeds, whose
-   * reports are easier to read without it, one of the first values may be the empty text.
+   * Returns a unique value, so that each answer identifies one write. One early value may be the
+   * empty string, except on the first ten seeds, to keep their reports easy to read.
    */
   nextValue(): Text {
     const seed = seedNumber(this.story);
@@ -37,8 +37,8 @@ export class Client {
   }
 
   /**
-   * A write before any fault, which elects a leader if the protocol needs one. Its answer is due,
-   * so a program cannot sleep through the story, and its time tells the story the program's pace.
+   * Makes a write before any fault, which elects a leader if the protocol needs one. The write has
+   * a deadline, so a program can't avoid the faults by sleeping. Its latency becomes `story.pace`.
    */
   async warmUp(key: Key): Promise<void> {
     const { story } = this;
@@ -50,7 +50,7 @@ export class Client {
       await this.overwrite(story.dice.pick(story.servers), ...write);
   }
 
-  /** A decision is read by proposing something else. */
+  /** Reads a key. Consensus has no `get`, so it proposes a new value to learn the decision. */
   async read(node: NodeId, key: Key): Promise<void> {
     if (this.workload === 'consensus') return this.write(node, key);
     const found = await this.story.get(node, key);
@@ -63,13 +63,15 @@ export class Client {
     return this.overwrite(node, key, value);
   }
 
-  /** A write that, in a store, takes effect whatever the key holds. */
+  /** Writes with `put` (or `propose` for consensus), never with `cas`. */
   async overwrite(node: NodeId, key: Key, value = this.nextValue()): Promise<void> {
     if (this.workload === 'consensus') await this.story.propose(node, key, value);
     else if (await this.story.put(node, key, value)) this.#known.set(key, value);
   }
 
-  /** A write of which, in a store, at most one of two rivals may succeed. */
+  /**
+   * Like `write`, but always uses `cas` on a store, so at most one of two racing calls succeeds.
+   */
   async compete(node: NodeId, key: Key, value = this.nextValue()): Promise<void> {
     if (this.workload !== 'store') return this.write(node, key, value);
     const expected = this.#known.get(key) ?? null;
@@ -77,7 +79,7 @@ export class Client {
     if (found !== undefined) this.#known.set(key, found === expected ? value : found);
   }
 
-  /** One after the other, in a calm world. */
+  /** Reads the key on each server in turn. There is no timeout, so use it only without faults. */
   async readAt(nodes: readonly NodeId[], key: Key): Promise<void> {
     for (const node of nodes) await this.read(node, key);
   }

@@ -1,6 +1,6 @@
 /**
- * A duel is a few calls about one key that begin almost together, under the faults of a step. Many
- * short runs find more than few long ones, and a failure among them is short already.
+ * A duel is a few nearly simultaneous calls on one key, made while injecting a step's faults. Many
+ * short runs find more bugs than a few long ones, and their failures need little shrinking.
  */
 import type { FaultKind, Millis, NodeId } from '#harness';
 import type { Fault, Key } from '../../../../labs/lab7-project/types.ts';
@@ -35,7 +35,10 @@ function spoilNetwork({ client, run, scale }: Duel): void {
   nemesis.setDials({ duplication, loss: dice.pick([0.1, 0.3, 0.4]), reorder });
 }
 
-/** So briefly that the duel goes on. A caller is mostly spared, or no call would be answered. */
+/**
+ * Randomly restarts servers after they send, quickly enough that the calls are still racing.
+ * Servers with pending calls rarely restart, because otherwise no call would be answered.
+ */
 function restartAfterSends({ client: { story }, run }: Duel, max: number): void {
   let restarts = 0;
   run.on('send', ({ node }) => {
@@ -87,7 +90,7 @@ async function fight(duel: Duel, key: Key, isCutShort: boolean): Promise<void> {
     isOver = true;
     return;
   }
-  // A slow program gets the time for each of its calls.
+  // Extend the timeout for slow programs, since each client may make several calls.
   await story.waitFor(Promise.all(calls), 2500 + 2 * story.pace);
   for (const fault of faults) fault.end();
   await story.waitFor(client.read(dice.pick(servers), key), 500);
@@ -106,9 +109,9 @@ export async function calmDown(client: Client, key: Key, cutOff: readonly NodeId
   await client.readAt(dice.shuffled(left).slice(0, 2), key);
 }
 
-/** @param faults by default, all that the program claims */
+/** Starts the servers and runs the duels. `faults` defaults to all that the program claims. */
 export async function runDuels(client: Client, faults?: readonly Fault[]): Promise<void> {
-  // An even number shows "half is enough", and five show a reply that counts twice.
+  // Four servers expose treating half as a majority, and five expose counting a reply twice.
   await fightDuels(client, await client.startServers(client.story.dice.pick([3, 4, 5, 5])), faults);
 }
 
@@ -123,7 +126,7 @@ export async function fightDuels(
   const isFailover = faults?.includes('failover') === true;
   const minority = servers.slice(0, isFailover ? 1 : Math.floor((servers.length - 1) / 2));
   const keys = workload === 'store' ? ['x', 'y'] : ['x'];
-  // If the protocol has a leader, half of the duels begin under one.
+  // Half of the runs start with a leader already elected, if the protocol has one.
   if (dice.chance(0.5)) await client.warmUp(isFailover ? 'x' : 'first');
   if (isFailover) await story.sleep(5000);
   const duel = { client, run: followRun(story), scale: dice.pick([5, 20, 80]), has };

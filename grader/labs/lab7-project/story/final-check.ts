@@ -1,4 +1,4 @@
-/** The ending of Lab 7's scenarios. It only makes calls; the lab's usual rules judge them. */
+/** The final check of Lab 7's scenarios. It only makes calls, which the usual rules then check. */
 import type { NodeId } from '#harness';
 import { ANSWER_TIME, FAULTS, type Key, type Value } from '../../../../labs/lab7-project/types.ts';
 import { keepBareMajority, type BareMajority } from '../../../kit/bare-majority.ts';
@@ -35,7 +35,7 @@ class FinalClient {
     return `final${this.#story.callCount}`;
   }
 
-  /** A decision is read by proposing a different value. */
+  /** Reads a key. Consensus has no `get`, so it proposes a new value to learn the decision. */
   async read(key: Key, node: NodeId = this.#nextServer()): Promise<void> {
     const story = this.#story;
     const isConsensus = story.workload === 'consensus';
@@ -71,7 +71,7 @@ async function awaitOpenCalls(story: ProjectStory, except: readonly NodeId[] = [
   while (!(await story.until(haveReturned, 11 * ANSWER_TIME))) story.world.declareCalm();
 }
 
-/** Kills the minority if the program doesn't have to tolerate a partition. */
+/** Partitions off a minority, or kills it if the step or the claim excludes partitions. */
 function removeMinority(story: ProjectStory): BareMajority | undefined {
   if (story.mayInject('partition')) return keepBareMajority(story, [story.servers]);
   const majority = Math.floor(story.servers.length / 2) + 1;
@@ -84,7 +84,7 @@ function removeMinority(story: ProjectStory): BareMajority | undefined {
 const findBusiestKey = ({ keys }: ProjectStory): Key =>
   [...keys].toSorted(([, a], [, b]) => a.calls - b.calls).at(-1)?.[0] ?? 'x';
 
-/** A custom scenario may leave permanent faults under which no answer is due. */
+/** Whether a custom scenario has left permanent faults that the program needn't tolerate. */
 function isBeyondClaim(story: ProjectStory): boolean {
   if (story.world.faultsInForce.some(({ kind }) => kind !== 'crash')) return true;
   const survives = FAULTS.filter((fault) => story.isClaimed(fault));

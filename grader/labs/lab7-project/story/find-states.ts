@@ -1,6 +1,6 @@
 /**
- * Finds the save that overwrote a value that the failing answer missed. The program may encode its
- * data in any way, so a row says only what was found, never that a disk or message lacks something.
+ * Finds the save that overwrote the value missing from a failing answer. Programs can encode data
+ * in any way, so the report only lists matches, and never claims that a value is absent.
  */
 import type { Plain } from '#harness';
 import {
@@ -11,7 +11,7 @@ import {
 } from '../../../kit/state-changes.ts';
 import { findWritten, quote } from '../rules/calls.ts';
 
-/** What the key held when this answer was given, as far as the answer tells. */
+/** Infers the key's value after a call from the call's arguments and result. */
 function findHeld({ event, call }: LinkedEvent): Plain | undefined {
   if (event.type !== 'return' || !call) return undefined;
   const hasWritten =
@@ -33,7 +33,9 @@ const RESTART: InvolvedState = {
     event.type === 'start' && event.life > 1 ? 'restarts' : undefined,
 };
 
-/** The last answer is the failing one. The value in question is that of the answer before it. */
+/**
+ * Treats the last cited answer as the failure, and traces the latest value that differs from it.
+ */
 export const findStates: FindStates = ({ proving }) => {
   const [failing, ...earlier] = proving.filter(({ event }) => event.type === 'return');
   const answer = failing?.event.type === 'return' ? failing.event.value : undefined;

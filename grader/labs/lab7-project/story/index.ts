@@ -1,4 +1,4 @@
-/** The vocabulary of Lab 7's scenarios. */
+/** The API for writing Lab 7 scenarios. */
 import { defaultMessageName } from '#harness';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
@@ -14,7 +14,7 @@ export { ProjectStory, SLOW_NETWORK } from './project-story.ts';
 export { listCallCosts } from './known-costs.ts';
 export { defineWorld } from './worlds.ts';
 
-/** Checks the shape of a scenario, and gives its story the calls of the three services. */
+/** Defines a type-checked scenario whose `run` function receives a `ProjectStory`. */
 export const defineScenario = createDefineScenario<ProjectStory>();
 
 export const kit: LabKit = {

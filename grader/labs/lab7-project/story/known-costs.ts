@@ -1,7 +1,7 @@
-/** What a call costs in four known protocols. A test holds each figure to a real run. */
+/** The cost per call of four well-known protocols. A test checks each figure against a real run. */
 import type { Costs } from '../../../kit/costs.ts';
 
-/** The solution's three parts, and the alternate of that name. */
+/** The first three are the reference solution's. The last is alternates/primary-backup. */
 const PROTOCOLS = [
   { protocol: 'ABD', part: 'A', unclaimed: [], messages: 16, delay: 41 },
   { protocol: 'Paxos', part: 'B', unclaimed: [], messages: 20, delay: 44 },
@@ -15,7 +15,7 @@ const PROTOCOLS = [
   },
 ] as const;
 
-/** The costs of the quiet scenario of a part. */
+/** Returns the `costs` field for a part's `quiet` scenario. */
 export function listCallCosts(id: 'A' | 'B' | 'C'): Costs {
   const compare = (name: 'messages' | 'delay') => ({
     reference: PROTOCOLS.find(({ part }) => part === id)?.[name] ?? 0,

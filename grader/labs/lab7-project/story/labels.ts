@@ -3,7 +3,7 @@ import { describeAnyMessage } from '../../../kit/any-messages.ts';
 import { guardLabels } from '../../../kit/guard-labels.ts';
 import { describeAnswer, describeCall } from '../rules/calls.ts';
 
-/** Messages and saves are shown as plain data: their form is the student's. */
+/** Messages and saves are shown as plain data, because students choose their own formats. */
 export const labels: TimelineLabels = guardLabels({
   foldsRepeats: true,
   describe: describeAnyMessage,

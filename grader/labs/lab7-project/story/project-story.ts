@@ -16,16 +16,16 @@ import { STEPS } from '../lab.ts';
 import { CLAIM, type ClaimProbe } from '../rules/calls.ts';
 import { createServerBoot, type Need } from './boot.ts';
 
-/** A list with so many servers that a story can name its first five. */
+/** A list of server IDs, typed so that a story can destructure up to five of them. */
 export type Cast = readonly [NodeId, NodeId, NodeId, NodeId, NodeId, ...NodeId[]];
 
 export type ServerSetup = {
-  /** Runs in the place of the submission, for a play. */
+  /** A program to run instead of the submission. Plays use this. */
   readonly program?: Start;
   readonly need?: Need;
 };
 
-/** The slowest network on which the contract asks for answers. */
+/** The slowest network on which the contract still requires progress. */
 export const SLOW_NETWORK = {
   latency: { kind: 'uniform', min: MAX_DELAY - 5, max: MAX_DELAY },
   loss: 0,
@@ -41,7 +41,7 @@ export class ProjectStory extends Story {
   servers: readonly NodeId[] = [];
   /** How many calls have been answered. */
   answers = 0;
-  /** How long a call took when nothing went wrong, if the run has had such a call. */
+  /** The latency of a fault-free call, or 0 if none has been measured. */
   pace: Millis = 0;
   /** @internal The service that the servers provide. */
   workload: Workload = 'register';
@@ -60,7 +60,7 @@ export class ProjectStory extends Story {
   #attempts = 0;
   readonly #claimed = new Set<Fault>();
   readonly #program: NodeProgram;
-  /** How to end each call that has no answer so far. */
+  /** Maps each pending call's completion callback to the server that was called. */
   readonly #open = new Map<() => void, NodeId>();
 
   constructor(
@@ -118,13 +118,13 @@ export class ProjectStory extends Story {
     return this.world.nodes.get(node)?.life !== undefined;
   }
 
-  /** Whether a call on this server waits for its answer. */
+  /** Whether this server has a pending call. */
   isBusy(node: NodeId): boolean {
     for (const callee of this.#open.values()) if (callee === node) return true;
     return false;
   }
 
-  /** How many calls wait for their answers. */
+  /** The number of pending calls. */
   get openCalls(): number {
     return this.#open.size;
   }
@@ -182,8 +182,9 @@ export class ProjectStory extends Story {
   }
 
   /**
-   * Like `until`, but a slow program is given longer, so that it meets the same faults as a fast
-   * one. The time counts from the next message of a called server, and `pace` is added to it.
+   * Like `until`, but waits longer for a slow program, so that it faces the same faults as a fast
+   * one. The timeout starts when a server with a pending call next sends a message, and is extended
+   * by `pace`.
    */
   async waitUntil(isDone: () => boolean, ms: Millis): Promise<boolean> {
     const isSlow = this.world.faultsInForce.some((one) => one.kind === 'skew' && one.rate < 1);
@@ -193,7 +194,7 @@ export class ProjectStory extends Story {
     return isDone() || this.until(isDone, ms + factor * this.pace);
   }
 
-  /** Waits for a call as `waitUntil` does. The call stays open. */
+  /** Waits for a call, with the same timeout as `waitUntil`. A timeout doesn't cancel the call. */
   async waitFor<T>(call: Promise<T>, ms: Millis = ANSWER_TIME): Promise<T | undefined> {
     let answer: { readonly value: T } | undefined;
     void call.then((value) => (answer = { value }));
@@ -201,13 +202,13 @@ export class ProjectStory extends Story {
     return answer?.value;
   }
 
-  /** Waits for all open calls, a little longer than the rules allow after a slow clock. */
+  /** Waits for all pending calls, for slightly longer than the rules allow after a slow clock. */
   settle(except: readonly NodeId[] = []): Promise<boolean> {
     const isSettled = (): boolean => [...this.#open.values()].every((id) => except.includes(id));
     return this.until(isSettled, 10 * ANSWER_TIME + 100);
   }
 
-  /** @internal Returns a test of whether the calls that are open now have ended. */
+  /** @internal Returns a predicate that is true once the currently pending calls have ended. */
   watchOpenCalls(except: readonly NodeId[]): () => boolean {
     const calls = [...this.#open].filter(([, node]) => !except.includes(node));
     return () => calls.every(([end]) => !this.#open.has(end));

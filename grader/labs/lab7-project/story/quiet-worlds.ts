@@ -1,4 +1,4 @@
-/** The worlds of the first step, in which nothing goes wrong. */
+/** The fault-free scenarios of step 1. */
 import { MAX_TEXT } from '../../../../labs/lab7-project/types.ts';
 import {
   drawKeys,
@@ -14,7 +14,7 @@ import { varyServerCount } from './setup.ts';
 
 const MEASURED_CALLS = 20;
 
-/** One call at a time, on each of five servers in turn: what does a call cost? */
+/** Measures the messages and latency per call, by calling each of five servers in turn. */
 export async function measureCalls(client: Client): Promise<void> {
   const { story, workload } = client;
   const servers = await client.startServers(5);
@@ -25,7 +25,7 @@ export async function measureCalls(client: Client): Promise<void> {
   story.on('send', ({ node, to }) => (messages += node === to ? 0 : 1));
   for (let i = 0; i < MEASURED_CALLS; i++) {
     const [node = '', began] = [servers[i % servers.length], story.now()];
-    // Only the first proposal of a key has anything to decide.
+    // Consensus needs a new key for each call, because only the first proposal decides anything.
     const key = `k${workload === 'consensus' ? i : Math.floor(i / 2)}`;
     await (i % 2 === 0 ? client.write(node, key) : client.read(node, key));
     delay += story.now() - began;
@@ -62,7 +62,7 @@ async function writeSplitTexts(client: Client): Promise<void> {
     for (const [key] of pairs) await client.read(dice.pick(servers), key);
 }
 
-/** As texts, 9 comes after 10, and 99 after 100. */
+/** Catches version numbers that are compared as strings, where "9" > "10" and "99" > "100". */
 async function writeOftenToOneKey(client: Client): Promise<void> {
   const { dice, servers } = client.story;
   for (let i = 1; i <= OVER_128; i++) {
@@ -71,7 +71,7 @@ async function writeOftenToOneKey(client: Client): Promise<void> {
   }
 }
 
-/** The time limit is not meant for so many calls, so it counts only when the answers stop. */
+/** Makes many concurrent calls. At this load, the deadline starts only when progress stops. */
 async function openManyCalls(client: Client): Promise<void> {
   const { story } = client;
   const { dice, servers } = story;
@@ -93,7 +93,7 @@ async function overlapOnSlowNetwork(client: Client): Promise<void> {
 
 const LARGE_WORLDS = [writeSplitTexts, writeOftenToOneKey, openManyCalls, overlapOnSlowNetwork];
 
-/** Of every twenty seeds, four go to the edges of the contract. */
+/** Writes edge-case strings. Four seeds in twenty test other limits of the contract instead. */
 export async function useAnyText(client: Client): Promise<void> {
   const { story } = client;
   const run = LARGE_WORLDS[(seedNumber(story) % 20) - 2] ?? writeAwkwardTexts;

@@ -44,7 +44,7 @@ export function varyLateCopies(story: ProjectStory): void {
   story.deliverLateCopies = copyMessages(story, () => !isCalm && dice.chance(0.2));
 }
 
-/** Whether the final check starts with a bare majority. Only a claim of `death` promises that. */
+/** Whether the final check starts with a bare majority. This requires the claim `death`. */
 export const endsWithBareMajority = (story: ProjectStory): boolean =>
   story.hasFinalCheck &&
   story.isClaimed('death') &&

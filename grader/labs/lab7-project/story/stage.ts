@@ -1,6 +1,6 @@
 /**
- * What a story can arrange without knowing the protocol: which servers talk, and how far a value
- * gets. A program that hides its values in its messages only meets a milder story.
+ * Protocol-independent controls for stories: which servers can communicate, and which receive a
+ * value. If a program encodes values so that we can't recognize them, the test only gets easier.
  */
 import type { Intervention, NodeId, Plain } from '#harness';
 import { ANSWER_TIME, type Text } from '../../../../labs/lab7-project/types.ts';
@@ -17,7 +17,9 @@ export const carries = (message: Plain, value: Text): boolean =>
 export class Stage {
   readonly client: Client;
   readonly story: ProjectStory;
-  /** The first is mostly the one that has sent most so far: the leader, if there is one. */
+  /**
+   * The servers. On most seeds, the first is the likely leader: it sent the most during warm-up.
+   */
   readonly cast: Cast;
   readonly #group: Group;
   readonly #hasRestarts: boolean;
@@ -35,7 +37,7 @@ export class Stage {
     return Math.floor(this.cast.length / 2) + 1;
   }
 
-  /** From now on, all other messages are lost. */
+  /** From now on, only these servers can communicate with each other. */
   letTalk(members: readonly NodeId[]): void {
     this.#group.members = members;
     const who =
@@ -43,7 +45,7 @@ export class Stage {
     this.story.note(`${who} can communicate now.`);
   }
 
-  /** Lets a bare majority talk that has these servers and, if that is possible, not those. */
+  /** Connects only a bare majority that includes `wanted` and, if possible, excludes `unwanted`. */
   letMajorityTalk(wanted: readonly NodeId[], unwanted: readonly NodeId[] = []): readonly NodeId[] {
     const others = this.story.dice.shuffled(this.cast).filter((id) => !unwanted.includes(id));
     const members = [...new Set([...wanted, ...others, ...unwanted])].slice(0, this.majority);
@@ -51,18 +53,21 @@ export class Stage {
     return members;
   }
 
-  /** Waits until a message has been taken, and those that left with it have arrived. */
+  /** Waits until a message is intercepted, and others sent with it have had time to arrive. */
   async untilTaken(intervention: Intervention): Promise<void> {
     await this.story.waitUntil(() => intervention.count > 0, ANSWER_TIME);
     await this.story.sleep(8);
   }
 
-  /** Only in the step about restarts. */
+  /** Restarts these servers if the scenario allows restarts. Otherwise, does nothing. */
   async restart(nodes: readonly NodeId[]): Promise<void> {
     if (this.#hasRestarts) await Promise.all(nodes.map((node) => this.story.restart(node)));
   }
 
-  /** Reads within some majorities. Unless a final check follows, heals and reads again. */
+  /**
+   * Reads from two random majorities, if all servers are up and the program claims `loss`. Unless a
+   * final check follows, it then ends all faults and reads again.
+   */
   async finish(): Promise<void> {
     const { story, client } = this;
     const left = story.dice.shuffled(this.cast).filter((node) => story.isUp(node));

@@ -1,10 +1,10 @@
-/** Stories in which servers are cut off, die, restart, or lose track of the time. */
+/** Stories with partitions, crashes, restarts and clock faults. */
 import type { NodeId } from '#harness';
 import { ANSWER_TIME } from '../../../../../labs/lab7-project/types.ts';
 import { OVER_128, restartAgainAndAgain } from '../../../../kit/wide/index.ts';
 import { carries, KEY, type Stage } from '../stage.ts';
 
-/** Each side of a partition is called, while the network repeats messages. */
+/** Makes calls on both sides of a partition while the network duplicates messages. */
 export async function callBothSides(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const { dice, nemesis } = story;
@@ -27,22 +27,22 @@ export async function missManyWrites(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const [absent = '', ...others] = cast.toReversed();
   story.nemesis.isolate(absent);
-  // A program that does not claim `death` need not answer meanwhile.
+  // Stop if a write stalls: a program that doesn't claim `death` needn't answer during a partition.
   for (let i = 0; i < OVER_128 && !others.some((node) => story.isBusy(node)); i++)
     await story.waitFor(client.write(story.dice.pick(others), KEY));
   void client.read(absent, KEY);
   await story.heal();
 }
 
-/** One server after the other is cut off with a write, misses another one, and comes back. */
+/** Isolates each server in turn with a write pending, writes on another server, and then heals. */
 export async function cutOffInTurn({ story, client, cast }: Stage): Promise<void> {
-  // Each server is cut off after each other one, so some former leader has to lead again.
+  // Go around almost twice, so that a former leader has to become leader again.
   const absentees = [...cast, ...cast.slice(0, -1)];
   for (const [i, absent] of absentees.entries()) {
     story.nemesis.isolate(absent);
     void client.overwrite(absent, `own${i}`);
     const writer = story.dice.pick(cast.filter((node) => node !== absent));
-    // Each write has a key of its own, or the next one would hide that it was lost.
+    // Use a new key for each write, so that a later write can't hide the loss of an earlier one.
     await story.waitFor(client.overwrite(writer, `k${i}`), 3000);
     await story.heal();
     await story.sleep(1000);
@@ -51,7 +51,10 @@ export async function cutOffInTurn({ story, client, cast }: Stage): Promise<void
   for (const i of absentees.keys()) await client.read(story.dice.pick(cast), `k${i}`);
 }
 
-/** Only the leader still hears a helper, and late. It keeps writing, and is then cut off itself. */
+/**
+ * A follower's messages reach only the leader, and arrive late. The leader keeps writing, and is
+ * then isolated.
+ */
 export async function replaceHelper({ story, client, cast }: Stage): Promise<void> {
   const { dice, nemesis } = story;
   const value = client.nextValue();
@@ -64,7 +67,7 @@ export async function replaceHelper({ story, client, cast }: Stage): Promise<voi
   const others = cast.filter((node) => node !== leader && node !== helper);
   nemesis.beginFault({ kind: 'one-way', from: [helper], to: others });
   nemesis.delay({ from: helper, to: leader }, dice.between(85, 100));
-  // Some reply of the helper is always under way, also when another server takes its place.
+  // Keep a reply from the follower in flight at all times, including when it is replaced.
   for (let i = 0; i < 20 && !story.isBusy(leader); i++)
     await story.waitFor(client.overwrite(leader, `k${i}`), 2000);
   await story.sleep(500);
@@ -72,7 +75,10 @@ export async function replaceHelper({ story, client, cast }: Stage): Promise<voi
   await story.waitFor(client.read(dice.pick(others), KEY), 3000);
 }
 
-/** A server dies with open calls. An early one has reached nobody, but later ones have. */
+/**
+ * Kills a minority during several writes on one of its servers. An earlier write's messages are
+ * dropped, but a later one is sent, which can leave a gap in a log.
+ */
 export async function dieWithOpenCalls(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const { dice, nemesis } = story;
@@ -87,7 +93,7 @@ export async function dieWithOpenCalls(stage: Stage): Promise<void> {
   for (const node of cast.slice(0, dice.integer(1, cast.length - stage.majority))) story.kill(node);
 }
 
-/** All servers restart in the middle of a call. They must finish or forget it. */
+/** Restarts all servers during a write, which must then take effect completely or not at all. */
 export async function restartAllInCall(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   let saves = story.dice.integer(1, 2 * cast.length);
@@ -97,7 +103,10 @@ export async function restartAllInCall(stage: Stage): Promise<void> {
   await stage.restart(cast);
 }
 
-/** Servers crash while they save a write. Then the writer, which may have counted them, is away. */
+/**
+ * Restarts followers while they save a write. Then reads from a majority that excludes the writer,
+ * which may have counted those followers toward its quorum.
+ */
 export async function restartInSave(stage: Stage): Promise<void> {
   const { story, client, cast, majority } = stage;
   const [spared, value] = [new Set([cast[0]]), client.nextValue()];
@@ -113,7 +122,10 @@ export async function restartInSave(stage: Stage): Promise<void> {
   await story.waitFor(client.read(story.dice.pick(others), KEY));
 }
 
-/** A writer still hears its helpers, but they no longer hear it. They restart, and meet a rival. */
+/**
+ * Drops a writer's outgoing messages after its first replies arrive. Its followers then restart,
+ * and another server makes a competing write.
+ */
 export async function restartHelpers(stage: Stage): Promise<void> {
   const { story, client, cast, majority } = stage;
   const [writer, rival] = [cast[0], story.dice.pick(cast.slice(majority))];
@@ -131,7 +143,7 @@ export async function restartHelpers(stage: Stage): Promise<void> {
   await story.waitFor(client.compete(rival, KEY));
 }
 
-/** A server restarts after one of the saves of a takeover. Then it meets the old leader again. */
+/** Restarts a server in the middle of a leader change, then connects it to the old leader. */
 export async function restartInTakeover(stage: Stage): Promise<void> {
   const { story, client, cast, majority } = stage;
   const { dice, nemesis } = story;
@@ -156,7 +168,7 @@ export async function restartInTakeover(stage: Stage): Promise<void> {
   await story.waitFor(client.read(dice.pick(others), KEY));
 }
 
-/** A server writes in many lives, and then all restart together. */
+/** Restarts one server many times with writes in between, and then restarts all servers at once. */
 export async function restartOften(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   for (const times of [1, 1, OVER_128]) {
@@ -166,13 +178,14 @@ export async function restartOften(stage: Stage): Promise<void> {
   await stage.restart(cast);
 }
 
-/** A server writes when its clock is far ahead, and another one writes after it. */
+/** Writes on a server whose clock is far ahead, and then on a different server. */
 export async function writeByFastClock({ story, client, cast }: Stage): Promise<void> {
   const [fast = '', other = ''] = story.dice.shuffled(cast);
   const skew = story.nemesis.beginFault({ kind: 'skew', node: fast, rate: 10 });
   await story.sleep(500);
   const written = client.write(fast, KEY).then(() => true);
-  // By this clock, all requests of a slow program may time out. It stays ahead when it is correct.
+  // The fast clock may make all of a slow program's requests time out. If so, restore its normal
+  // rate, which still leaves it ahead.
   if (!(await story.waitFor(written))) {
     skew.end();
     await story.waitFor(written);
@@ -180,7 +193,10 @@ export async function writeByFastClock({ story, client, cast }: Stage): Promise<
   await story.waitFor(client.write(other, KEY));
 }
 
-/** The others go on without a server, which cannot tell how much time has passed. */
+/**
+ * Slows a server's clock, and isolates or pauses it while the others accept a write. If it trusts
+ * an expired lease, its next read is stale.
+ */
 export async function outliveLease({ story, client, cast }: Stage): Promise<void> {
   const { dice, nemesis } = story;
   const [holder, ...others] = cast;

@@ -2,7 +2,7 @@
 import type { Intervention, NodeId } from '#harness';
 import { carries, KEY, type Stage } from '../stage.ts';
 
-/** The value reaches only these servers. The first of them writes it. */
+/** Starts a write on the first of `holders`, and keeps the value from reaching any non-holder. */
 async function writeHalfway(
   stage: Stage,
   holders: readonly NodeId[],
@@ -19,7 +19,7 @@ async function writeHalfway(
 const drawMinority = ({ story, cast, majority }: Stage): NodeId[] =>
   cast.slice(0, story.dice.integer(1, cast.length - majority));
 
-/** A server that has the value is read, and then a majority that lacks it. */
+/** Reads on a server that has the value, and then from a majority that excludes `holders`. */
 async function readTwice(
   stage: Stage,
   holders: readonly NodeId[],
@@ -32,7 +32,7 @@ async function readTwice(
   await story.waitFor(client.read(story.dice.pick(others), KEY));
 }
 
-/** One read finds a write that only a minority has, and the next one asks the other servers. */
+/** Reads a partial write on the minority that has it, and then reads from the other servers. */
 export async function readHalfDoneWrite(stage: Stage): Promise<void> {
   const holders = drawMinority(stage);
   const loss = await writeHalfway(stage, holders);
@@ -40,7 +40,10 @@ export async function readHalfDoneWrite(stage: Stage): Promise<void> {
   await readTwice(stage, holders, loss);
 }
 
-/** The half-done write brings back an old value, which the servers of the first read still have. */
+/**
+ * A partial write repeats an old value, so the first read's quorum agrees on the value even though
+ * its servers hold different writes.
+ */
 export async function repeatOldValue(stage: Stage): Promise<void> {
   const { story, client, cast, majority } = stage;
   const old = client.nextValue();
@@ -53,7 +56,9 @@ export async function repeatOldValue(stage: Stage): Promise<void> {
   await readTwice(stage, [cast[0]], loss);
 }
 
-/** Two servers leave a write half done. A third finishes the first, and misses the second. */
+/**
+ * Two servers each leave a partial write. A third completes the first without seeing the second.
+ */
 export async function finishOlderWrite(stage: Stage): Promise<void> {
   const { story, client } = stage;
   const [first, second, third] = stage.cast;
@@ -71,7 +76,7 @@ export async function finishOlderWrite(stage: Stage): Promise<void> {
   }
 }
 
-/** As in Raft's Figure 8: an older half-done write spreads, and then meets a newer one. */
+/** As in Raft's Figure 8, an older partial write spreads and then conflicts with a newer one. */
 export async function resumeOlderWrite(stage: Stage): Promise<void> {
   const { story, client } = stage;
   const [[first, second, third], older] = [stage.cast, client.nextValue()];
@@ -82,7 +87,7 @@ export async function resumeOlderWrite(stage: Stage): Promise<void> {
   stage.letMajorityTalk([first, third], [second]);
   firstLoss.lift();
   if (story.dice.chance(0.5)) {
-    // A third server takes up the older write, and leaves it half done, too.
+    // A third server adopts the older write, but restarts before it can complete it.
     const loss = story.nemesis.drop({ from: third, where: (message) => carries(message, older) });
     void client.read(third, KEY);
     await story.waitUntil(() => loss.count > 0, 2000);
@@ -95,7 +100,7 @@ export async function resumeOlderWrite(stage: Stage): Promise<void> {
   await story.waitFor(client.read(second, KEY));
 }
 
-/** The others finish a newer write. Then a server with the older one meets one of them. */
+/** A majority completes a newer write, and then a read's quorum includes the older, partial one. */
 export async function overwriteHalfDoneWrite(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const holders = drawMinority(stage);
@@ -109,7 +114,7 @@ export async function overwriteHalfDoneWrite(stage: Stage): Promise<void> {
   await story.waitFor(client.read(story.dice.pick([cast[0], ...members]), KEY));
 }
 
-/** A write reaches one other server. Its own server restarts, and writes again without that one. */
+/** A write reaches only one peer. The writer restarts, and writes again without that peer. */
 export async function writeAgainInNextLife(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const [[writer, holder], value] = [cast, client.nextValue()];
@@ -128,7 +133,7 @@ export async function writeAgainInNextLife(stage: Stage): Promise<void> {
   }
 }
 
-/** A write reaches one other server. Its own server writes again, without that one. */
+/** A write reaches only one peer. The writer stays up, and writes again without that peer. */
 export async function writeAgainInSameLife(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const [[writer, holder], value] = [cast, client.nextValue()];

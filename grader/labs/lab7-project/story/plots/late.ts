@@ -1,17 +1,17 @@
-/** Stories in which a message comes at the worst moment. */
+/** Stories in which delayed messages arrive at the worst possible time. */
 import type { NodeId, Plain } from '#harness';
 import { ANSWER_TIME } from '../../../../../labs/lab7-project/types.ts';
 import { OVER_128 } from '../../../../kit/wide/index.ts';
 import { carries, KEY, type Stage } from '../stage.ts';
 
-/** Two writes wait in two majorities that share one server. Then the older one goes on first. */
+/** Stalls two writes in majorities that overlap in one server, then resumes the older one first. */
 export async function overtakeWrite(stage: Stage): Promise<void> {
   const { story, client, cast, majority } = stage;
   const sides = [cast.slice(0, majority), cast.slice(-majority).toReversed()];
   const stalled = [];
   for (const side of sides) {
     const [writer = '', value] = [side[0], client.nextValue()];
-    // A new leader may have more to say before it sends the value.
+    // Sometimes stall earlier, because a new leader may send other messages before the value.
     let replies = side === sides[1] && story.dice.chance(0.5) ? majority - 1 : Infinity;
     story.on('deliver', ({ node }) => node === writer && replies--);
     const held = story.nemesis.hold({
@@ -31,7 +31,10 @@ export async function overtakeWrite(stage: Stage): Promise<void> {
   }
 }
 
-/** Two writes begin together on so many servers. Each is late where the other one is early. */
+/**
+ * Starts two concurrent writes on one or two servers, and delays their messages so that the two
+ * halves of the cluster receive them in opposite orders.
+ */
 export const writeTwins =
   (writers: 1 | 2) =>
   async ({ story, client, cast }: Stage): Promise<void> => {
@@ -49,7 +52,10 @@ export const writeTwins =
     for (const node of cast) await story.waitFor(client.read(node, KEY), 500);
   };
 
-/** A server gets several calls while it hears nobody, not even itself. Then the network is bad. */
+/**
+ * Makes several calls on a server while all of its messages are dropped, even those to itself. Then
+ * reconnects it over a network that loses and reorders messages.
+ */
 export async function crowdOneServer({ story, client, cast }: Stage): Promise<void> {
   const { dice, nemesis } = story;
   const crowded = dice.pick(cast.slice(1));
@@ -62,7 +68,10 @@ export async function crowdOneServer({ story, client, cast }: Stage): Promise<vo
   await story.waitFor(Promise.all(calls));
 }
 
-/** The replies to a call arrive after the others have written, just when its server asks again. */
+/**
+ * Holds the replies to a call while the other servers write, and delivers them just after the
+ * called server sends a new request.
+ */
 export async function deliverOldReplies(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const { dice, nemesis } = story;
@@ -71,7 +80,7 @@ export async function deliverOldReplies(stage: Stage): Promise<void> {
   const filter = { from: others, to: deaf };
   const old = isAnswered ? nemesis.holdCopy(filter) : nemesis.hold(filter);
   void (isWrite ? client.write(deaf, KEY) : client.read(deaf, KEY));
-  // If calls are slow, the old replies would come too late to count after three more of them.
+  // For slow programs, sometimes make one call instead of three, so the held replies don't expire.
   const isHurried = story.pace > 1000 && dice.chance(0.5);
   if (isHurried) void story.sleep(50).then(() => client.write(dice.pick(others), KEY));
   await story.waitUntil(() => old.count > 0, 30);
@@ -84,7 +93,7 @@ export async function deliverOldReplies(stage: Stage): Promise<void> {
       await story.waitFor(client[call](dice.pick(others), KEY));
   if (dice.chance(0.7)) await stage.restart([deaf]);
   stage.letTalk(cast);
-  // All that a server sends at one moment counts once.
+  // Messages that are sent at the same instant count as one burst.
   let [bursts, lastAt] = [dice.integer(1, 3), -1];
   story.on('send', ({ node, at }) => {
     if (node !== deaf || at === lastAt) return;
@@ -96,7 +105,7 @@ export async function deliverOldReplies(stage: Stage): Promise<void> {
   await story.waitFor(client.read(deaf, KEY));
 }
 
-/** Copies of the messages of a read arrive after a write, just before the majority changes. */
+/** Delivers duplicates of old messages after a write, then reads from a different majority. */
 export async function deliverOldCopies(stage: Stage): Promise<void> {
   const { story, client, cast, majority } = stage;
   const [first, ...followers] = cast.slice(0, majority) as [NodeId, ...NodeId[]];
@@ -111,14 +120,14 @@ export async function deliverOldCopies(stage: Stage): Promise<void> {
   await story.waitFor(client.read(story.dice.pick(others), KEY));
 }
 
-/** Copies of the messages of a write arrive after the next write of the same server. */
+/** Delivers duplicates of a write's messages after the same server's next write. */
 export async function repeatOldRequest(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const [writer, value] = [story.dice.pick(cast), client.nextValue()];
   const copies = story.nemesis.holdCopy({ where: (message) => carries(message, value) });
   await story.waitFor(client.overwrite(writer, KEY, value));
   copies.lift();
-  // A program may forget an executed call at a restart, after many others, or after some time.
+  // A program may lose its deduplication state after a restart, many calls, or a long time.
   await stage.restart(story.dice.pick([[cast[0]], cast]));
   const gap = client.workload === 'store' ? story.dice.pick([0, 0, 0, 'calls', 'time']) : 0;
   for (let i = 0; gap === 'calls' && i < OVER_128 && !story.isBusy(writer); i++)
@@ -130,17 +139,20 @@ export async function repeatOldRequest(stage: Stage): Promise<void> {
   await story.waitFor(client.read(writer, KEY));
 }
 
-/** Two servers have missed a write. One hears only from the other, and then meets the majority. */
+/**
+ * Two servers miss a write. One of them starts a read that reaches only the other stale server, and
+ * is then connected to a majority.
+ */
 export async function hearOneStraggler(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const drawn = story.dice.shuffled(cast);
-  // Most programs break a tie between two first tries by the order of the names.
+  // Sort the servers, because most programs break ties between first attempts by server ID.
   const [writer = '', caller = '', straggler = ''] = drawn.slice(0, 3).toSorted();
   stage.letTalk([writer, ...drawn.slice(3)]);
   await story.waitFor(client.write(writer, KEY));
   void client.read(straggler, KEY);
   await story.sleep(5);
-  // Both calls may take long to begin.
+  // The calls may be slow to start, so connect the two servers only once the caller sends.
   let hasBegun = false;
   story.on('send', ({ node }) => {
     if (node === caller && !hasBegun) stage.letTalk([caller, straggler]);
@@ -154,13 +166,13 @@ export async function hearOneStraggler(stage: Stage): Promise<void> {
   await story.waitFor(client.read(caller, KEY), 1000);
 }
 
-/** A call waits for minutes. It must neither give up, nor sleep through the calm. */
+/** Blocks a call for a minute or two. It must neither give up nor back off past the deadline. */
 export async function outlastOutage(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   stage.letTalk(cast.slice(1));
   void client.write(cast[0], KEY);
   await story.sleep(60_000);
-  // The outage ends just after a try, so the next one is as far away as it can be.
+  // End the outage right after a retry, to maximize the wait for the next one.
   let hasTried = false;
   story.on('send', ({ node }) => (hasTried ||= node === cast[0]));
   await story.until(() => hasTried, 70_000);

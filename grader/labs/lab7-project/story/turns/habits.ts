@@ -1,25 +1,28 @@
-/** What is likely in one run. Many bugs need the same bad luck several times, and no other. */
+/**
+ * Fault probabilities that are chosen once per run. Many bugs appear only if the same fault happens
+ * several times with no other fault in between.
+ */
 import type { Dice } from '#harness';
 
-/** At a moment, the turn can end; or its server restarts, gets old messages, or a call. */
+/** A reaction to a send or save: end the turn, restart, deliver held messages, or make a call. */
 export type Move = 'cut' | 'restart' | 'release' | 'call';
 
 export type Habits = {
-  /** Whether a move is made at this moment. Some kinds of moment are weak spots for a move. */
+  /** Randomly decides whether to make a move. Some kinds of event trigger it much more often. */
   readonly makes: (move: Move, kind: string) => boolean;
-  /** The chance of a restart after a cut, and between two turns. */
+  /** The chance of a restart when a turn is interrupted. Between turns, it is a third of this. */
   readonly restarts: number;
-  /** The chance that the next majority lacks the server that has led. */
+  /** The chance that the next majority excludes the previous turn's likely leader. */
   readonly deposes: number;
   /** The chance that a turn begins with more than one call. */
   readonly rivals: number;
-  /** The chance that a call only reads. */
+  /** The chance that a call is a read. */
   readonly reads: number;
 };
 
 export function drawHabits(dice: Dice, hasRestarts: boolean): Habits {
   const often = dice.pick([0, 0, 0.08, 0.2]);
-  /** For each move: its chance at most moments, and the share of kinds that are weak spots. */
+  /** For each move, its base probability and the fraction of event kinds that get a high one. */
   const odds: Record<Move, readonly [usual: number, weak: number]> = {
     cut: often > 0 ? [often, 0] : [0.02, 0.2],
     restart: hasRestarts ? [dice.pick([0, 0.04]), dice.pick([0, 0.2])] : [0, 0],

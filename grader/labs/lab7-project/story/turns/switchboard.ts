@@ -1,4 +1,4 @@
-/** Decides the fate of each message: it passes between connected servers, or waits, or is lost. */
+/** Delivers or duplicates messages between connected servers, and holds or drops all others. */
 import type { Intervention, NodeId } from '#harness';
 import { kindOfMessage } from '../../../../kit/wide/event-kinds.ts';
 import type { ProjectStory } from '../project-story.ts';
@@ -9,12 +9,16 @@ type Fate = 'passes' | 'copied' | 'held' | 'lost';
 export class Switchboard {
   #links: Links = () => true;
   #fate: Fate = 'passes';
-  /** Of each kind on each link, one message is kept until the links change: retries add nothing. */
+  /**
+   * Skips retries: only the first message of each kind on a link can be held until links change.
+   */
   readonly #seen = new Set<string>();
   readonly #story: ProjectStory;
   readonly #waiting: readonly Intervention[];
 
-  /** @param onMessage is told of a message between connected servers, and may still stop it */
+  /**
+   * @param onMessage called for each message on a working link; it may still disconnect the link
+   */
   constructor(story: ProjectStory, onMessage: (from: NodeId, kind: string) => void) {
     const { dice, nemesis } = story;
     const [holds, copies] = [dice.pick([0.3, 1, 1]), dice.pick([0, 0, 0.3, 0.8])];
@@ -38,7 +42,7 @@ export class Switchboard {
     this.#seen.clear();
   }
 
-  /** Delivers all or some of the old messages to these servers. */
+  /** Delivers all or some of the held messages that are addressed to these servers. */
   release(to: readonly NodeId[]): void {
     const { dice } = this.#story;
     const share = dice.pick([0.3, 1]);

@@ -1,8 +1,8 @@
 /**
- * A world that draws what a plot fixes. In each turn, one group of servers can talk, mostly a bare
- * majority, and some of them are called. A turn ends with the answers, or is cut short at a moment:
- * when a server sends or saves something of a kind that is new in this turn. What did not get
- * through may arrive in a later turn. The last turns only read.
+ * A randomized version of the scripted stories in plots/. In each turn, one group of servers
+ * (usually a bare majority) can communicate, and clients call some of them. A turn ends when the
+ * calls return or time out, or is interrupted at a send or save of a kind that is new in this turn.
+ * Blocked messages may arrive in a later turn. The last turns only read.
  */
 import type { Dice, Millis, NodeId } from '#harness';
 import type { Fault, Key, Text } from '../../../../../labs/lab7-project/types.ts';
@@ -15,13 +15,13 @@ import { endsAbruptly } from '../setup.ts';
 import { drawHabits, type Habits } from './habits.ts';
 import { Switchboard } from './switchboard.ts';
 
-/** A group may be unable to answer, and then the next turn is a better use of the time. */
+/** The timeout for a turn. A group may be unable to answer, so it's better to move on. */
 const TURN_TIME: Millis = 2500;
-/** The time limit of the calm is not meant for many rivals. */
+/** Limits contention, since the 10 s deadline isn't meant for many competing calls. */
 const MAX_OPEN_CALLS = 5;
 /** A program with slow calls and frequent heartbeats must not reach the run's event limit. */
 const MAX_EVENTS = { turns: 20_000, reads: 100_000 } as const;
-/** Enough writes for a snapshot, or for a transfer in pieces. */
+/** Write counts that are large enough to trigger a snapshot or a chunked state transfer. */
 const MANY_WRITES = [OVER_10, OVER_10, OVER_10, OVER_10, 24, 24, 70, OVER_128];
 
 const mayGoOn = ({ world }: ProjectStory, phase: keyof typeof MAX_EVENTS = 'turns'): boolean =>
@@ -33,12 +33,12 @@ class Turns {
   readonly #dice: Dice;
   readonly #habits: Habits;
   readonly #board: Switchboard;
-  /** If each write has a key of its own, no later write can hide that it was lost. */
+  /** Whether each write uses a new key, so that later writes can't hide a lost one. */
   readonly #hasFreshKeys: boolean;
   readonly #keys: Key[] = ['x'];
   readonly #values: Text[] = [];
   #group: readonly NodeId[] = [];
-  /** The moments of this turn so far, and how much each server has sent in it. */
+  /** The kinds of sends and saves seen in this turn, and each server's message count. */
   readonly #moments = new Set<string>();
   readonly #sent = new Map<NodeId, number>();
   #phase: 'may-be-cut' | 'whole' | 'over' = 'over';
@@ -53,7 +53,7 @@ class Turns {
     story.on('send', ({ node }) => this.#sent.set(node, (this.#sent.get(node) ?? 0) + 1));
   }
 
-  /** Now and then, a write brings back an earlier value. */
+  /** Makes a random read or write. Writes occasionally reuse an earlier value. */
   #call(node: NodeId, reads = this.#habits.reads): Promise<void> {
     const [client, dice, keys, values] = [this.#client, this.#dice, this.#keys, this.#values];
     if (this.#story.openCalls >= MAX_OPEN_CALLS) return this.#awaitOpenCall();
@@ -70,7 +70,7 @@ class Turns {
     await story.until(() => story.openCalls < open, TURN_TIME + story.pace);
   }
 
-  /** Mostly with the servers that were missing, so that it shares few with the last one. */
+  /** Picks the next majority. It favors servers outside the previous one, to minimize overlap. */
   #drawMajority(): readonly NodeId[] {
     const [dice, last] = [this.#dice, this.#group];
     const servers = dice.shuffled(this.#story.servers);
@@ -83,7 +83,10 @@ class Turns {
     return [...wanted].slice(0, Math.floor(servers.length / 2) + 1);
   }
 
-  /** The others may talk among themselves, and so many directions differ from the rest. */
+  /**
+   * Starts a turn in which `group` is connected. The other servers may form a second group.
+   * @param flips how many random one-way links to toggle between connected and disconnected
+   */
   #begin(group: readonly NodeId[], phase: 'may-be-cut' | 'whole' | 'over', flips = 0): void {
     const hasTwoSides = this.#dice.chance(0.5);
     const flipped = Array.from({ length: flips }, () => this.#dice.shuffled(this.#story.servers));
@@ -101,7 +104,10 @@ class Turns {
     for (const node of nodes) this.#story.nemesis.crash(node, { for: 0.5 });
   }
 
-  /** A server sends or saves something. Each server's save is a moment, but only the first send. */
+  /**
+   * May inject a fault or a call when a server sends or saves. In each turn, a kind of message
+   * triggers this only once, and a kind of save once per server.
+   */
   #meet(node: NodeId, form: string, isSave = false): void {
     const [story, dice, habits] = [this.#story, this.#dice, this.#habits];
     const moment = isSave ? `${node} ${form}` : form;
@@ -113,7 +119,7 @@ class Turns {
     const isCut = mayCut && habits.makes('cut', kind);
     if (isCut) this.#cut(node);
     if (isCut ? dice.chance(habits.restarts) : mayCut && habits.makes('restart', kind)) {
-      // Only within its event can a crash come between a save and what follows it.
+      // After a save, crash immediately, before the code that follows the save can run.
       if (isSave) this.#restart([node]);
       else soon(() => this.#restart([node]));
     }
@@ -123,7 +129,10 @@ class Turns {
     if (mayCut && habits.makes('call', kind)) soon(() => void this.#call(node, 0.5));
   }
 
-  /** Of what the server sends at this moment, nothing, a part or all gets through. Then nothing. */
+  /**
+   * Ends the turn. The server's current sends reach none, some or all of the group, and all later
+   * messages are blocked.
+   */
   #cut(node: NodeId): void {
     const [story, now, share] = [this.#story, this.#story.now(), this.#dice.pick([0, 0, 0.5, 1])];
     const reached = this.#group.filter(() => this.#dice.chance(share));
@@ -138,7 +147,7 @@ class Turns {
     this.#phase = 'over';
   }
 
-  /** @param mayPause the servers outside the group may stand still meanwhile */
+  /** @param mayPause whether the servers outside the group may be paused during the turn */
   async takeTurn(mayPause: boolean): Promise<void> {
     const [story, dice, habits] = [this.#story, this.#dice, this.#habits];
     const group = dice.chance(0.1) ? story.servers : this.#drawMajority();
@@ -154,7 +163,7 @@ class Turns {
       isResumed ? [this.#awaitOpenCall()] : [actor, ...rivals].map((node) => this.#call(node)),
     );
     for (const pause of pauses) pause.end();
-    // A server that has missed the turn may believe that it still leads.
+    // A server outside the group may believe that it is still the leader.
     if (others.length > 0 && dice.chance(0.25)) void this.#call(dice.pick(others), 0.6);
     if (dice.chance(0.7)) this.#board.connect(() => false);
     await story.sleep(3);
@@ -186,11 +195,11 @@ class Turns {
   }
 }
 
-/** @param faults by default, all that the program claims */
+/** Starts the servers and runs the turns. `faults` defaults to all that the program claims. */
 export async function runTurns(client: Client, faults?: readonly Fault[]): Promise<void> {
   const { story, workload } = client;
   const { dice, nemesis } = story;
-  // With three servers, a long chain of bad luck is most likely.
+  // Favor three servers, where a specific sequence of faults is most likely to occur.
   const servers = await client.startServers(dice.pick([3, 3, 3, 3, 3, 4, 5, 5]));
   const has = (fault: Fault): boolean => faults?.includes(fault) ?? story.isClaimed(fault);
   if (!has('loss')) return fightDuels(client, servers, faults);
@@ -205,7 +214,7 @@ export async function runTurns(client: Client, faults?: readonly Fault[]): Promi
   const manyAt = workload === 'store' && dice.chance(0.15) ? dice.integer(0, 3) : -1;
   const [count, answered] = [dice.integer(5, 12), story.answers];
   for (let i = 0; i < count && mayGoOn(story); i++) {
-    // After a decision, little is left to go wrong.
+    // Once a value is decided, more turns are unlikely to find a bug.
     if (workload === 'consensus' && story.answers > answered + 1) break;
     if (i === manyAt) await turns.writeMany();
     await turns.takeTurn(has('clock'));
@@ -213,7 +222,7 @@ export async function runTurns(client: Client, faults?: readonly Fault[]): Promi
   if (endsAbruptly(story)) return;
   for (let i = 0; i < 2 && mayGoOn(story); i++) await turns.readAll();
   if (story.hasFinalCheck) return;
-  // A server that has got stuck shows only when the others need it.
+  // Kill a minority, because a stuck server goes unnoticed until it is needed for a quorum.
   if (has('death') && dice.chance(0.6))
     for (const node of servers.slice(0, Math.floor((servers.length - 1) / 2))) story.kill(node);
   await calmDown(client, 'x', []);
