@@ -21,14 +21,14 @@ import {
 describeRule(
   'nothing-invented',
   [
-    ['nobody has written a text', (run) => run.read('n1', CART, ['tea'])],
-    ['a text is listed twice', (run) => tea(tea(run)).read('n1', CART, ['tea', 'tea'])],
+    ['a value was never written', (run) => run.read('n1', CART, ['tea'])],
+    ['a value is listed twice', (run) => tea(tea(run)).read('n1', CART, ['tea', 'tea'])],
     [
-      'no message can have brought a text',
+      'no message could have carried the value',
       (run) => tea(run.tell('n1', 'n2')).read('n2', CART, ['tea']),
     ],
     [
-      'a refused write is shown',
+      'a rejected write is visible',
       (run) =>
         alicesTea(run)
           .write('n2', add('jam'), { session: 'alice', answer: 'not-yet' })
@@ -37,12 +37,12 @@ describeRule(
   ],
   [
     [
-      'a text came through a third replica',
+      'a value was relayed by a third replica',
       (run) => tea(run).tell('n1', 'n3').tell('n3', 'n2').read('n2', CART, ['tea']),
     ],
-    ['a token has brought a text', (run) => alicesTea(run).read('n2', CART, ['tea'], 'alice')],
+    ['a token carried the value', (run) => alicesTea(run).read('n2', CART, ['tea'], 'alice')],
     [
-      'a write without an answer is shown',
+      'an unconfirmed write is visible',
       (run) => run.write('n1', add('tea'), { answer: 'crash' }).read('n1', CART, ['tea']),
     ],
   ],
@@ -52,16 +52,16 @@ describeRule(
   'keeps-writes',
   [
     [
-      'a restart loses an own write',
+      'a replica loses its own write in a restart',
       (run) => tea(run).crash('n1').start('n1').read('n1', CART, []),
     ],
-    ['a text that was shown is gone', (run) => sharedTea(run).read('n2', CART, [])],
+    ['a visible value disappears', (run) => sharedTea(run).read('n2', CART, [])],
     [
-      'a remove ends an add that it did not have',
+      'a remove supersedes a concurrent add',
       (run) => tea(removedTea(run)).tell('n2', 'n1').read('n1', CART, []),
     ],
     [
-      'a remove ends an add that its replica held back',
+      'a remove supersedes an add that its replica had only buffered',
       (run) =>
         tea(run)
           .tell('n1', 'n2')
@@ -70,7 +70,7 @@ describeRule(
           .read('n1', CART, []),
     ],
     [
-      'a put ends a sibling',
+      'a put supersedes a concurrent put',
       (run) =>
         run
           .write('n1', put('red'), { look: [] })
@@ -82,15 +82,15 @@ describeRule(
   [
     ['a remove may have arrived', (run) => removedTea(run).tell('n2', 'n1').read('n1', CART, [])],
     [
-      'a write without an answer is lost',
+      'an unconfirmed write is lost',
       (run) => run.write('n1', add('tea'), { answer: 'crash' }).read('n1', CART, []),
     ],
     [
-      'a remove was cut off before its look',
+      "a crash interrupted a remove before the grader's read",
       (run) => tea(run).write('n1', remove('tea'), { answer: 'crash' }).read('n1', CART, []),
     ],
     [
-      'either of two adds explained a text',
+      'a removed value could have come from either of two adds',
       (run) =>
         tea(run)
           .write('n3', add('tea'))
@@ -112,7 +112,7 @@ describeRule(
       (run) => removedTea(run).tell('n1', 'n2').read('n2', CART, ['tea']),
     ],
     [
-      'a text comes back after it was gone',
+      'a removed value reappears',
       (run) => removedTea(run).tell('n2', 'n1').read('n1', CART, []).read('n1', CART, ['tea']),
     ],
     [
@@ -120,7 +120,7 @@ describeRule(
       (run) => removedTea(run).tell('n2', 'n1').wait(SPREAD).read('n1', CART, ['tea']),
     ],
     [
-      'a put is shown beside the one that it replaced',
+      'a read returns both a new value and the one it replaced',
       (run) =>
         run
           .write('n1', put('red'), { look: [] })
@@ -131,15 +131,15 @@ describeRule(
   ],
   [
     [
-      'the remove may be on its way',
+      'the remove may still be in flight',
       (run) => removedTea(run).tell('n2', 'n1').read('n1', CART, ['tea']),
     ],
     [
-      'another add explains the text',
+      'the value was added again',
       (run) => tea(removedTea(run)).tell('n1', 'n2').read('n2', CART, ['tea']),
     ],
     [
-      'a remove was cut off',
+      'a crash interrupted the remove',
       (run) =>
         tea(run)
           .write('n1', remove('tea'), { look: ['tea'], answer: 'crash' })
@@ -157,12 +157,15 @@ describeRule(
   'counts-once',
   [
     ['an increment counts twice', (run) => counted(run).read('n2', COUNTER, 102)],
-    ['an own increment is missing', (run) => counted(run).read('n2', COUNTER, -9)],
+    ['a replica omits its own increment', (run) => counted(run).read('n2', COUNTER, -9)],
     [
       'an increment that was counted is gone',
       (run) => counted(run).read('n2', COUNTER, 90).read('n2', COUNTER, 101),
     ],
-    ['many increments cannot reach a sum', (run) => countOften(run).read('n2', COUNTER, 42)],
+    [
+      'the sum of many increments is out of range',
+      (run) => countOften(run).read('n2', COUNTER, 42),
+    ],
   ],
   [
     [
@@ -170,7 +173,7 @@ describeRule(
       (run) => counted(run).read('n2', COUNTER, 90).read('n2', COUNTER, 91),
     ],
     [
-      'a sum has two explanations',
+      'two subsets of the increments have the same sum',
       (run) =>
         run
           .write('n1', increment(5))
@@ -206,18 +209,21 @@ describeRule(
           .read('n2', CART, []),
     ],
     [
-      'a replica keeps what it has from one that is down',
+      "a replica doesn't forward a crashed replica's write",
       (run) => sharedTea(run).crash('n1').wait(SPREAD).read('n3', CART, []),
     ],
     [
-      'a write without an answer is only on some replicas',
+      'an unconfirmed write reaches only some replicas',
       (run) => cutOffTea(run).wait(SPREAD).read('n1', CART, []).read('n2', CART, ['tea']),
     ],
   ],
   [
-    ['the write is younger', (run) => tea(run.wait(SPREAD)).wait(29_000).read('n2', CART, [])],
     [
-      'a message was lost meanwhile',
+      'the write is less than 30 s old',
+      (run) => tea(run.wait(SPREAD)).wait(29_000).read('n2', CART, []),
+    ],
+    [
+      'a message was lost in the last 30 s',
       (run) => tea(run).wait(5000).lose().wait(29_000).read('n2', CART, []),
     ],
     [
@@ -252,6 +258,6 @@ test.each<readonly [string, Run]>([
   ],
   ['Counting the +1 twice', (run) => counted(run).read('n2', COUNTER, 102)],
   ['must include the +100', (run) => counted(run).read('n2', COUNTER, -9)],
-])('a report points at the cause: %s', (words, run) => {
+])('the report explains the cause: %s', (words, run) => {
   expect(run(new HandWrittenStore()).violations[0]?.text).toContain(words);
 });

@@ -28,7 +28,7 @@ test.each<[GossipCosts, string[]]>([
   [{ messages: 1.5, bytes: 15 }, []],
   [{ messages: 1.4 }, ['within-budget']],
   [{ bytes: 14 }, ['within-budget']],
-])('1.5 messages and 15 bytes for each write, with the limits %j, break %j', (limits, rules) => {
+])('with limits %j, 1.5 messages and 15 bytes per write violate %j', (limits, rules) => {
   expect(sendSome(limits).brokenRules).toEqual(rules);
 });
 
@@ -36,18 +36,18 @@ test.each<[GossipCosts, string[]]>([
   [{ median: 200, longest: 900 }, []],
   [{ median: 199 }, ['visible-soon']],
   [{ longest: 899 }, ['visible-soon']],
-])('delays of 900, 100 and 200 ms, with the limits %j, break %j', (limits, rules) => {
+])('with limits %j, delays of 900, 100 and 200 ms violate %j', (limits, rules) => {
   expect(delayAdds(limits, [900, 100, 200]).brokenRules).toEqual(rules);
 });
 
 const addUntimed = (): HandWrittenStore =>
   delayAdds({ longest: 500 }, [100]).write('n1', add('jam')).tell('n1', 'n2');
 
-test('an add that is not timed is late if a read misses it after the limit', () => {
+test('an untimed add is late if a read misses it after the time limit', () => {
   expect(addUntimed().wait(600).read('n2', CART, []).brokenRules).toEqual(['visible-soon']);
 });
 
-test('an add that is not timed is not late because it is read late', () => {
+test('an untimed add is not late just because its first read is late', () => {
   expect(addUntimed().wait(600).read('n2', CART, ['jam']).brokenRules).toEqual([]);
 });
 

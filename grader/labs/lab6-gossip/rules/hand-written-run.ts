@@ -79,7 +79,7 @@ type Case = readonly [title: string, run: Run];
 /** Tests a rule with runs that violate it, and with legal runs that come close to violating it. */
 export function describeRule(rule: string, broken: readonly Case[], legal: readonly Case[]): void {
   describe(`the rule ${rule}`, () => {
-    test.each(broken)('is broken if %s', (_, run) => {
+    test.each(broken)('is violated if %s', (_, run) => {
       expect(run(new HandWrittenStore()).brokenRules).toEqual([rule]);
     });
     test.each(legal)('holds if %s', (_, run) => {

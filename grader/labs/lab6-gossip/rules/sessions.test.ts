@@ -17,30 +17,33 @@ import {
 describeRule(
   'always-answers',
   [
-    ['a new session is refused', (run) => run.read('n1', CART, 'not-yet', 'alice')],
-    ['a session is refused at home', (run) => alicesTea(run).read('n1', CART, 'not-yet', 'alice')],
+    ['a new session is rejected', (run) => run.read('n1', CART, 'not-yet', 'alice')],
     [
-      'an old token is refused',
+      'a session that never moved is rejected',
+      (run) => alicesTea(run).read('n1', CART, 'not-yet', 'alice'),
+    ],
+    [
+      'an old token is rejected',
       (run) => alicesTea(run).wait(SPREAD).read('n2', CART, 'not-yet', 'alice'),
     ],
     ['a read returns no token', (run) => run.answerRead('n1', CART, { found: [] })],
     ['a cart is a number', (run) => run.read('n1', CART, 0)],
     ['a counter is a list', (run) => run.read('n1', COUNTER, [])],
-    ['an item is not a text', (run) => run.answerRead('n1', CART, { found: [1], token: null })],
+    ['an item is not a string', (run) => run.answerRead('n1', CART, { found: [1], token: null })],
     ['a write returns nothing', (run) => run.write('n1', add('tea'), { answer: null })],
     [
-      'the look has a wrong form',
+      "the grader's read before a put returns the wrong type",
       (run) => run.write('n1', put('red'), { look: 1, answer: 'crash' }),
     ],
     ['a function returns a promise', (run) => run.probe('n1', PROMISE, 'read')],
   ],
   [
     [
-      'a session that has moved is refused',
+      'a session that has moved is rejected',
       (run) => alicesTea(run).read('n2', CART, 'not-yet', 'alice'),
     ],
     [
-      'an old token is refused behind a cut',
+      'an old token is rejected during a partition',
       (run) =>
         alicesTea(run)
           .begin({ kind: 'isolate', node: 'n1' })
@@ -48,7 +51,7 @@ describeRule(
           .read('n2', CART, 'not-yet', 'alice'),
     ],
     [
-      'a session comes home from elsewhere',
+      'a session is rejected on returning to its first replica',
       (run) => alicesTea(run).read('n2', COUNTER, 0, 'alice').read('n1', CART, 'not-yet', 'alice'),
     ],
   ],
@@ -63,11 +66,11 @@ describeRule(
       (run) => tea(run).read('n1', CART, ['tea'], 'bob').read('n2', CART, [], 'bob'),
     ],
     [
-      'a session finds what it saw removed',
+      'a session reads an item that it has seen removed',
       (run) => removedTea(run).read('n2', CART, [], 'bob').read('n1', CART, ['tea'], 'bob'),
     ],
     [
-      'a sum goes back',
+      'a counter omits increments that the session has seen',
       (run) => counted(run).read('n1', COUNTER, -9, 'bob').read('n2', COUNTER, 100, 'bob'),
     ],
   ],
@@ -78,7 +81,7 @@ describeRule(
       (run) => tea(run).read('n1', COUNTER, 0, 'bob').read('n2', CART, [], 'bob'),
     ],
     [
-      'the write had no answer',
+      'the write was never confirmed',
       (run) =>
         run
           .write('n1', add('tea'), { session: 'bob', answer: 'crash' })
@@ -98,12 +101,12 @@ describeRule(
   'causes-first',
   [
     [
-      'the writer had read the cause',
+      'a value that the writer had read is missing',
       (run) =>
         reply(tea(run).read('n1', CART, ['tea'], 'bob'), 'bob').read('n2', CART, [], 'carol'),
     ],
     [
-      'the cause has a cause',
+      'a transitive dependency is missing',
       (run) =>
         reply(
           alicesTea(run)
@@ -114,7 +117,10 @@ describeRule(
     ],
   ],
   [
-    ['the writer had not read it', (run) => reply(tea(run), 'bob').read('n2', CART, [], 'carol')],
+    [
+      'the writer never read the value',
+      (run) => reply(tea(run), 'bob').read('n2', CART, [], 'carol'),
+    ],
     [
       'the reader has not seen the reply',
       (run) => reply(alicesTea(run), 'alice').read('n2', CART, [], 'dave'),

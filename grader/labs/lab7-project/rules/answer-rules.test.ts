@@ -4,20 +4,20 @@ import { describeRule, HandWrittenCalls } from './hand-written-run.ts';
 describeRule(
   'nothing-invented',
   [
-    ['a get finds what nobody has written', (run) => run.put('n1', 'a').get('n2', 'b')],
-    ['a get finds the value of another key', (run) => run.put('n1', 'a', 'y').get('n2', 'a')],
-    ['a get returns a record', (run) => run.put('n1', 'a').get('n2', { value: 'a' })],
+    ['a get returns a value that was never written', (run) => run.put('n1', 'a').get('n2', 'b')],
+    ["a get returns another key's value", (run) => run.put('n1', 'a', 'y').get('n2', 'a')],
+    ['a get returns an object', (run) => run.put('n1', 'a').get('n2', { value: 'a' })],
     [
-      'a get finds what a cas only expected',
+      'a get returns the expected value of a cas',
       (run) => run.ask('n1', 'cas', 'x', 'a', 'b').get('n2', 'a'),
     ],
     ['a proposal returns nothing', (run) => run.propose('n1', 'a', null)],
-    ['a proposal returns what nobody has proposed', (run) => run.propose('n1', 'a', 'b')],
+    ['the decided value was never proposed', (run) => run.propose('n1', 'a', 'b')],
   ],
   [
-    ['a get finds nothing at first', (run) => run.get('n1', null)],
+    ['a get of an unwritten key returns null', (run) => run.get('n1', null)],
     [
-      'a get finds the empty text of an open put',
+      'a get returns the empty string from a pending put',
       (run) => run.ask('n1', 'put', 'x', '').get('n2', ''),
     ],
     [
@@ -31,7 +31,7 @@ describeRule(
   ],
 );
 
-test('a cas that returns a boolean is told what to return', () => {
+test('the report explains the return type if cas returns a boolean', () => {
   const run = new HandWrittenCalls().ask('n1', 'cas', 'x', null, 'a').answer('n1', true);
   expect(run.violations[0]?.text).toBe(
     'cas("x", null, "a") on n1 returned true, ' +
@@ -47,7 +47,7 @@ describeRule(
       (run) => run.propose('n1', 'a', 'a').propose('n2', 'b', 'b'),
     ],
     [
-      'a server changes its mind in its next life',
+      'a server changes its decision after a restart',
       (run) => run.propose('n1', '', '').crash('n1').start('n1').propose('n1', 'b', 'b'),
     ],
   ],
@@ -69,27 +69,27 @@ const casFromNothing = (run: HandWrittenCalls, node: string, value: string, foun
 describeRule(
   'linearizable',
   [
-    ['a get misses a finished put', (run) => run.put('n1', 'a').get('n2', null)],
+    ['a get misses a completed put', (run) => run.put('n1', 'a').get('n2', null)],
     [
-      'two gets go back in time',
+      'a later get returns an older value',
       (run) => run.ask('n1', 'put', 'x', 'a').get('n2', 'a').get('n3', null),
     ],
     [
-      'two calls of cas succeed on one value',
+      'two cas calls with the same expected value both succeed',
       (run) => casFromNothing(casFromNothing(run, 'n1', 'a', null), 'n2', 'b', null),
     ],
     [
-      'an open put takes effect twice',
+      'a pending put takes effect twice',
       (run) => run.ask('n1', 'put', 'x', 'a').get('n2', 'a').put('n2', 'b').get('n2', 'a'),
     ],
   ],
   [
     [
-      'a get misses an open put',
+      'a get misses a pending put',
       (run) => run.ask('n1', 'put', 'x', 'a').get('n2', null).get('n3', 'a'),
     ],
     [
-      'a slow get finds an old value',
+      'a slow get returns an old value',
       (run) => run.put('n1', 'a').ask('n2', 'get', 'x').put('n1', 'b').answer('n2', 'a'),
     ],
     [

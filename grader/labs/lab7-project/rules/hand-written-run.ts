@@ -53,7 +53,7 @@ const listBroken = ([, run]: Case): string[] =>
 /** Tests a rule with runs that violate it, and with legal runs that come close to violating it. */
 export function describeRule(rule: string, broken: readonly Case[], legal: readonly Case[]): void {
   describe(`the rule ${rule}`, () => {
-    test.each(broken)('is broken if %s', (...one) => expect(listBroken(one)).toEqual([rule]));
+    test.each(broken)('is violated if %s', (...one) => expect(listBroken(one)).toEqual([rule]));
     test.each(legal)('holds if %s', (...one) => expect(listBroken(one)).toEqual([]));
   });
 }

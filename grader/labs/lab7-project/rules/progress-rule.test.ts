@@ -20,8 +20,11 @@ const afterSlowClock = (run: HandWrittenCalls) => {
 describeRule(
   'majority-answers',
   [
-    ['a call waits in a calm', (run) => ask(run.claim([]).calm()).wait(10_001)],
-    ['an older call goes on waiting', (run) => ask(run.claim([])).wait(60_000).calm().wait(10_001)],
+    ['a call hangs without any faults', (run) => ask(run.claim([]).calm()).wait(10_001)],
+    [
+      'a call still hangs after the faults end',
+      (run) => ask(run.claim([])).wait(60_000).calm().wait(10_001),
+    ],
     ['a call waits for 100 s after a slow clock', (run) => afterSlowClock(run).wait(100_001)],
     ['a claimed failover does not happen', (run) => without(run.claim(['failover']), 'n2')],
     ['three of five servers are left', (run) => without(run.claim(['death'], 5), 'n2', 'n3')],
@@ -44,14 +47,14 @@ describeRule(
     ],
     ['only two of four servers are left', (run) => without(run.claim(['death'], 4), 'n2', 'n3')],
     [
-      'its own server is cut off',
+      'the called server is isolated',
       (run) => without(run.claim(['death']).begin({ kind: 'isolate', node: 'n1' })),
     ],
     [
       'a link is still cut',
       (run) => without(run.claim(['death']).begin({ kind: 'one-way', from: ['n2'], to: ['n1'] })),
     ],
-    ['a shortened run lacks a server', (run) => without(run.claim([], 3, 2))],
+    ['a shrunk run is missing a server', (run) => without(run.claim([], 3, 2))],
     ...(['blocked', 'loss', 'queue-full'] as const).map((why) => [
       `a message is dropped meanwhile: ${why}`,
       (run) =>
