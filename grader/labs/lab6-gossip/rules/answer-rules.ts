@@ -12,14 +12,20 @@ import { Rules } from '../../../kit/rules.ts';
 import { cite, formatInteger, isDeepEqual, toText } from '../../../kit/values.ts';
 import { describeReadForm, isReadAnswer, isWriteAnswer } from './answer-forms.ts';
 import { Bounds } from './bounds.ts';
-import { argumentsOf, canEndWrites, LOOK, PROMISE, toQuery } from './calls.ts';
+import { argumentsOf, canSupersede, PRE_READ, PROMISE, toQuery } from './calls.ts';
 import type { Call, Session, Write } from './calls.ts';
 import { checkSum } from './check-sum.ts';
-import { checkTexts, isAimedAt, textOf } from './check-texts.ts';
+import { checkValues, wouldSupersede, writtenValue } from './check-values.ts';
 import { Connections } from './connections.ts';
 import type { GossipContext, RuleId } from './rule-texts.ts';
-import { continueSession, type Sighting } from './sessions.ts';
-import { describeConnection, describeFound, describeKey, describeRequest, prove } from './words.ts';
+import { continueSession, type Observation } from './sessions.ts';
+import {
+  describeConnection,
+  describeFound,
+  describeKey,
+  describeRequest,
+  prove,
+} from './describe.ts';
 
 export const ANSWER_RULES: readonly RuleId[] = [
   'always-answers',
@@ -37,8 +43,11 @@ export const ANSWER_RULES: readonly RuleId[] = [
  * The writes that a put or remove definitely supersedes once it is confirmed, and the writes that
  * its session then knows to be superseded.
  */
-type Aim = { readonly ends: readonly Write[]; readonly knownEnds: readonly Write[] };
-type OpenCall = { readonly call: Call; readonly write: Write | undefined; aim?: Aim };
+type Superseded = {
+  readonly definite: readonly Write[];
+  readonly knownToSession: readonly Write[];
+};
+type OpenCall = { readonly call: Call; readonly write: Write | undefined; superseded?: Superseded };
 
 const sortFound = (found: Found | undefined): Found | undefined =>
   typeof found === 'object' ? [...new Set(found)].toSorted() : found;
@@ -65,8 +74,8 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     this.#bounds.observe(event);
     if (event.type === 'invoke') this.#begin(event);
     else if (event.type === 'return') this.#end(event);
-    else if (event.type === 'crash') this.#cutOff(event.node);
-    else if (event.type === 'probe' && event.name === LOOK) this.#look(event);
+    else if (event.type === 'crash') this.#interruptCalls(event.node);
+    else if (event.type === 'probe' && event.name === PRE_READ) this.#checkPreRead(event);
     else if (event.type === 'probe' && event.name === PROMISE) this.#reportPromise(event);
   }
 
@@ -86,54 +95,59 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
       number: this.#bounds.countWrite(node),
       arrived: new Map(),
       ended: new Map(),
-      possibleEnders: [],
-      certainEnders: [],
+      possibleSuperseders: [],
+      definiteSuperseders: [],
     };
     this.#writes.set(request.key, [...this.#writesOn(call), write]);
     this.#finalReads.delete(request.key);
     this.#open.set(event.call, { call, write });
   }
 
-  #look(event: EventOf<'probe'>): void {
+  #checkPreRead(event: EventOf<'probe'>): void {
     const { node, at, data } = event;
     const open = [...this.#open.values()].find(
-      ({ call, write, aim }) => call.node === node && write && canEndWrites(write.change) && !aim,
+      ({ call, write, superseded }) =>
+        call.node === node && write && canSupersede(write.change) && !superseded,
     );
     if (!open?.write) return;
     const { call, write } = open;
     const query = toQuery(call.request);
     // The grader's read counts as evidence on its own, even if a crash interrupts the write.
     const look: Call = { ...call, request: query, at, event };
-    if (!isReadAnswer(data, query)) return this.#reportForm(look, data);
+    if (!isReadAnswer(data, query)) return this.#reportMalformed(look, data);
     if (data !== 'not-yet') call.found = data.found;
-    open.aim = this.#aim(write, data === 'not-yet' ? [] : this.#check(look, data.found, write));
+    open.superseded = this.#findSuperseded(
+      write,
+      data === 'not-yet' ? [] : this.#check(look, data.found, write),
+    );
   }
 
   /**
    * Closes the pending calls of a crashed replica. An interrupted put or remove may have been
    * saved, so it may still supersede earlier writes.
    */
-  #cutOff(node: NodeId): void {
-    for (const [number, { call, write, aim }] of this.#open) {
+  #interruptCalls(node: NodeId): void {
+    for (const [number, { call, write, superseded }] of this.#open) {
       if (call.node !== node) continue;
-      if (write && !aim && canEndWrites(write.change)) this.#aim(write, []);
+      if (write && !superseded && canSupersede(write.change)) this.#findSuperseded(write, []);
       this.#open.delete(number);
     }
   }
 
   /** Determines which earlier writes a put or remove may supersede, and which it must. */
-  #aim(ender: Write, shown: readonly Write[]): Aim {
-    const { call } = ender;
-    const targets = this.#writesOn(call).filter((write) => isAimedAt(ender, write));
+  #findSuperseded(superseder: Write, shown: readonly Write[]): Superseded {
+    const { call } = superseder;
+    const targets = this.#writesOn(call).filter((write) => wouldSupersede(superseder, write));
     for (const write of targets) {
-      const isListed = typeof call.found !== 'object' || call.found.includes(textOf(write) ?? '');
-      if (isListed && this.#bounds.mayHave(call, write)) write.possibleEnders.push(ender);
-      if (shown.includes(write)) write.certainEnders.push(ender);
+      const isListed =
+        typeof call.found !== 'object' || call.found.includes(writtenValue(write) ?? '');
+      if (isListed && this.#bounds.mayHave(call, write)) write.possibleSuperseders.push(superseder);
+      if (shown.includes(write)) write.definiteSuperseders.push(superseder);
     }
     return {
-      ends: targets.filter((write) => this.#bounds.findDuty(write.arrived, call)),
-      knownEnds: targets.filter(
-        (write) => shown.includes(write) || call.session?.duties.has(write.arrived),
+      definite: targets.filter((write) => this.#bounds.findObligation(write.arrived, call)),
+      knownToSession: targets.filter(
+        (write) => shown.includes(write) || call.session?.obligations.has(write.arrived),
       ),
     };
   }
@@ -143,24 +157,24 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     const open = this.#open.get(number);
     this.#open.delete(number);
     if (!open) return;
-    const { call, write, aim } = open;
+    const { call, write, superseded } = open;
     call.at = at;
     call.event = event;
     if (value === 'not-yet') return this.#checkRefusal(call);
     if (write && isWriteAnswer(value) && value !== 'not-yet')
-      return this.#keepToken(call, value.token, () => this.#confirm(write, aim));
+      return this.#keepToken(call, value.token, () => this.#confirm(write, superseded));
     if (!write && isReadAnswer(value, toQuery(call.request)) && value !== 'not-yet')
       return this.#keepToken(call, value.token, () => this.#read(call, value.found));
-    this.#reportForm(call, value);
+    this.#reportMalformed(call, value);
   }
 
-  #confirm(write: Write, aim: Aim | undefined): Sighting {
+  #confirm(write: Write, superseded: Superseded | undefined): Observation {
     this.#bounds.prove(write.arrived, write.call);
-    for (const { ended } of aim?.ends ?? []) this.#bounds.prove(ended, write.call);
-    return { writes: [write], ended: aim?.knownEnds ?? [] };
+    for (const { ended } of superseded?.definite ?? []) this.#bounds.prove(ended, write.call);
+    return { writes: [write], ended: superseded?.knownToSession ?? [] };
   }
 
-  #read(call: Call, found: Found): Sighting {
+  #read(call: Call, found: Found): Observation {
     this.#check(call, found);
     this.#checkAgreement(call);
     const writes = call.sessionName === null ? [] : this.#writesOn(call);
@@ -176,7 +190,7 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     const writes = this.#writesOn(call).filter((write) => write !== later);
     const check = { report: this.report, bounds: this.#bounds, call, writes };
     if (typeof found !== 'number')
-      return checkTexts(check, found, this.context.options['forgivesForm'] === true);
+      return checkValues(check, found, this.context.options['forgivesForm'] === true);
     checkSum(check, found);
     return [];
   }
@@ -196,13 +210,13 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     this.report('spreads', node, text, prove(this.#writesOn(call).at(-1)?.call, other, call));
   }
 
-  #keepToken(call: Call, token: Token, judge: () => Sighting): void {
+  #keepToken(call: Call, token: Token, judge: () => Observation): void {
     const { node, sessionName } = call;
     call.outcome = 'done';
-    const sighting = judge();
+    const observation = judge();
     if (sessionName === null) return;
     const heard = this.#bounds.heardBy(node);
-    this.#sessions.set(sessionName, continueSession(call, sighting, heard, this.#guarantees));
+    this.#sessions.set(sessionName, continueSession(call, observation, heard, this.#guarantees));
     const { bytes } = pack(token, 'token');
     if (bytes <= MAX_TOKEN) return;
     const text =
@@ -229,7 +243,7 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
       refuse(`${sessionName}, although all replicas were connected for 30 s after its last call`);
   }
 
-  #reportForm({ node, event, request }: Call, value: Plain): void {
+  #reportMalformed({ node, event, request }: Call, value: Plain): void {
     const [method, form] =
       'kind' in request ? ['write', '{ token }'] : ['read', describeReadForm(request)];
     const returned = value === null ? 'nothing' : JSON.stringify(value).slice(0, 200);

@@ -5,13 +5,13 @@
  */
 import type { Millis, NodeId, TraceEvent } from '#harness';
 import { SPREAD_TIME } from '../../../../labs/lab6-gossip/types.ts';
-import type { Call, Duty, Fact, Heard, Write } from './calls.ts';
+import type { Call, Obligation, Fact, VersionVector, Write } from './calls.ts';
 import type { Connections } from './connections.ts';
 
-const NOTHING_HEARD: Heard = new Map();
+const EMPTY_VECTOR: VersionVector = new Map();
 
 /** Merges two version vectors. Avoids a copy in the common case where `theirs` adds nothing. */
-function join(mine: Heard, theirs: Heard): Heard {
+function join(mine: VersionVector, theirs: VersionVector): VersionVector {
   if (mine === theirs) return mine;
   let joined: Map<NodeId, number> | undefined;
   theirs.forEach((count, node) => {
@@ -22,9 +22,9 @@ function join(mine: Heard, theirs: Heard): Heard {
 
 export class Bounds {
   readonly #connections: Connections;
-  readonly #heard = new Map<NodeId, Heard>();
+  readonly #heard = new Map<NodeId, VersionVector>();
   /** The sender's version vector at the time of sending, by message ID. */
-  readonly #carried = new Map<number, Heard>();
+  readonly #carried = new Map<number, VersionVector>();
   readonly #crashedAt = new Map<NodeId, Millis>();
 
   constructor(connections: Connections) {
@@ -39,11 +39,11 @@ export class Bounds {
 
   // ---- Upper bound: the writes that messages or tokens could have carried to a replica ----
 
-  heardBy(node: NodeId): Heard {
-    return this.#heard.get(node) ?? NOTHING_HEARD;
+  heardBy(node: NodeId): VersionVector {
+    return this.#heard.get(node) ?? EMPTY_VECTOR;
   }
 
-  hear(node: NodeId, heard: Heard = NOTHING_HEARD): void {
+  hear(node: NodeId, heard: VersionVector = EMPTY_VECTOR): void {
     this.#heard.set(node, join(this.heardBy(node), heard));
   }
 
@@ -69,22 +69,22 @@ export class Bounds {
   /**
    * Returns the reason why this call's answer must reflect the fact, or undefined if it needn't.
    */
-  findDuty(fact: Fact, call: Call): Duty | undefined {
+  findObligation(fact: Fact, call: Call): Obligation | undefined {
     const own = fact.get(call.node);
     if (own) return { kind: 'own', call: own.last };
     for (const node of this.#connections.findGroup(call.node, call.begunAt)) {
       const other = fact.get(node)?.first;
       if (other && other.at <= call.begunAt - SPREAD_TIME) return { kind: 'spread', call: other };
     }
-    return call.session?.duties.get(fact);
+    return call.session?.obligations.get(fact);
   }
 
   /** Returns an extra sentence that helps explain a violation, or '' if there is nothing to add. */
-  suggestCause(duty: Duty, call: Call, write: Write): string {
+  suggestCause(obligation: Obligation, call: Call, write: Write): string {
     const { node } = call;
-    const hasRestarted = (this.#crashedAt.get(node) ?? -1) >= duty.call.at;
-    if (duty.kind === 'own') return hasRestarted ? ` ${node} has restarted since then.` : '';
-    if (duty.kind !== 'spread') return ` ${node} could have returned not-yet instead.`;
+    const hasRestarted = (this.#crashedAt.get(node) ?? -1) >= obligation.call.at;
+    if (obligation.kind === 'own') return hasRestarted ? ` ${node} has restarted since then.` : '';
+    if (obligation.kind !== 'spread') return ` ${node} could have returned not-yet instead.`;
     return this.mayHave(call, write)
       ? ''
       : ` No later message from ${write.call.node} has reached ${node}, even indirectly.`;

@@ -3,7 +3,7 @@ import type { EventOf, Millis, NodeId } from '#harness';
 import type { Change, Found, Query } from '../../../../labs/lab6-gossip/types.ts';
 
 /** The probe that records the result of the grader's read just before a put or remove. */
-export const LOOK = 'look';
+export const PRE_READ = 'look';
 /** The probe that is emitted when `read` or `write` returns a promise. */
 export const PROMISE = 'promise';
 
@@ -23,10 +23,10 @@ const TYPES = { add: 'cart', remove: 'cart', put: 'register', increment: 'counte
 export const toQuery = (request: Query | Change): Query =>
   'kind' in request ? { type: TYPES[request.kind], key: request.key } : request;
 
-export const canEndWrites = ({ kind }: Change): boolean => kind === 'put' || kind === 'remove';
+export const canSupersede = ({ kind }: Change): boolean => kind === 'put' || kind === 'remove';
 
 /** A version vector: how many of each replica's writes may have arrived via messages or tokens. */
-export type Heard = ReadonlyMap<NodeId, number>;
+export type VersionVector = ReadonlyMap<NodeId, number>;
 
 export type Call = {
   readonly node: NodeId;
@@ -58,12 +58,12 @@ export type Write = {
   readonly arrived: Fact;
   readonly ended: Fact;
   /** The puts and removes that may have superseded this write, and those that definitely did. */
-  readonly possibleEnders: Write[];
-  readonly certainEnders: Write[];
+  readonly possibleSuperseders: Write[];
+  readonly definiteSuperseders: Write[];
 };
 
 /** The reason why an answer must reflect a fact, with the earlier call that is the evidence. */
-export type Duty =
+export type Obligation =
   | { readonly kind: 'own' | 'spread' | 'seen'; readonly call: Call }
   /** The session saw the write `effect` in `call`, and its author saw the fact in `learnedIn`. */
   | {
@@ -75,8 +75,8 @@ export type Duty =
 
 export type Session = {
   readonly lastCall: Call;
-  readonly duties: ReadonlyMap<Fact, Duty>;
-  readonly heard: Heard;
+  readonly obligations: ReadonlyMap<Fact, Obligation>;
+  readonly heard: VersionVector;
   /** The only replica that has served this session, or undefined if several have. */
   readonly home: NodeId | undefined;
 };

@@ -1,7 +1,14 @@
 /** Checks the result of reading a counter. */
-import type { Duty, Write } from './calls.ts';
-import { RULE_OF_DUTY, type Check } from './check-texts.ts';
-import { describeDuty, describeRead, formatAmount, listCallsOf, listSome, prove } from './words.ts';
+import type { Obligation, Write } from './calls.ts';
+import { OBLIGATION_RULES, type Check } from './check-values.ts';
+import {
+  describeObligation,
+  describeRead,
+  formatAmount,
+  listCallsOf,
+  listSome,
+  prove,
+} from './describe.ts';
 
 /** With more uncertain increments than this, only the range of possible sums is checked. */
 const MAX_UNCERTAIN = 12;
@@ -31,47 +38,47 @@ function explainSum(
 
 export function checkSum(check: Check, sum: number): void {
   const { bounds, call, writes } = check;
-  const duties = new Map<Write, Duty>();
+  const obligations = new Map<Write, Obligation>();
   for (const write of writes) {
-    const duty = bounds.findDuty(write.arrived, call);
-    if (duty) duties.set(write, duty);
+    const obligation = bounds.findObligation(write.arrived, call);
+    if (obligation) obligations.set(write, obligation);
   }
-  const counted = explainSum(check, sum, [...duties.keys()]);
-  if (!counted) return reportSum(check, sum, duties);
+  const counted = explainSum(check, sum, [...obligations.keys()]);
+  if (!counted) return reportSum(check, sum, obligations);
   for (const write of counted) bounds.prove(write.arrived, call);
 }
 
 /** Returns the increment most likely to be missing from the sum, if an omission explains it. */
-function findLeftOut(check: Check, sum: number, duties: ReadonlyMap<Write, Duty>) {
-  const due = [...duties.keys()];
+function findLeftOut(check: Check, sum: number, obligations: ReadonlyMap<Write, Obligation>) {
+  const due = [...obligations.keys()];
   const explainsWithout = (write: Write): unknown =>
     explainSum(check, sum, due.toSpliced(due.indexOf(write), 1));
-  const own = due.filter((write) => duties.get(write)?.kind === 'own');
+  const own = due.filter((write) => obligations.get(write)?.kind === 'own');
   const counted = explainSum(check, sum, own);
   if (!counted) return own.find(explainsWithout);
   const others = due.filter((write) => !counted.includes(write) && amountOf(write) !== 0);
   return others.find(explainsWithout) ?? others[0];
 }
 
-function reportSum(check: Check, sum: number, duties: ReadonlyMap<Write, Duty>): void {
+function reportSum(check: Check, sum: number, obligations: ReadonlyMap<Write, Obligation>): void {
   const { report, bounds, call } = check;
   const said = `${describeRead(call)} returned ${sum}`;
-  const expected = describeExpected(check, [...duties.keys()]);
-  const write = findLeftOut(check, sum, duties);
-  const duty = write && duties.get(write);
-  if (write && duty) {
-    const why = describeDuty(duty, call, 'that increment');
+  const expected = describeExpected(check, [...obligations.keys()]);
+  const write = findLeftOut(check, sum, obligations);
+  const obligation = write && obligations.get(write);
+  if (write && obligation) {
+    const why = describeObligation(obligation, call, 'that increment');
     return report(
-      duty.kind === 'own' ? 'counts-once' : RULE_OF_DUTY[duty.kind],
+      obligation.kind === 'own' ? 'counts-once' : OBLIGATION_RULES[obligation.kind],
       call.node,
       `${said}; ${expected}. The sum must include the ${formatAmount(amountOf(write))}, ` +
-        `because ${why}.${bounds.suggestCause(duty, call, write)}`,
-      prove(write.call, ...listCallsOf(duty), call),
+        `because ${why}.${bounds.suggestCause(obligation, call, write)}`,
+      prove(write.call, ...listCallsOf(obligation), call),
     );
   }
   const possible = check.writes.filter((one) => bounds.mayHave(call, one));
   const twice = possible.find((one) =>
-    explainSum(check, sum - amountOf(one), [...new Set([...duties.keys(), one])]),
+    explainSum(check, sum - amountOf(one), [...new Set([...obligations.keys(), one])]),
   );
   const clue = twice && ` Counting the ${formatAmount(amountOf(twice))} twice would give this sum.`;
   const shown = twice ? [twice] : possible.slice(-3);

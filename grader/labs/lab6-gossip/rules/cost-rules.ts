@@ -6,7 +6,7 @@ import { Rules } from '../../../kit/rules.ts';
 import { cite, formatInteger } from '../../../kit/values.ts';
 import { CostMeter, type Delay, type GossipCosts } from './cost-meter.ts';
 import type { GossipContext, RuleId } from './rule-texts.ts';
-import { describeRequest, quote } from './words.ts';
+import { describeRequest, quote } from './describe.ts';
 
 export const COST_RULES: readonly RuleId[] = ['within-budget', 'visible-soon'];
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { NodeId, Plain } from '#harness';
 import type { Change, Found, Query } from '../../../../labs/lab6-gossip/types.ts';
 import { HandWrittenRun } from '../../../tests/support/kit/hand-written-run.ts';
-import { LOOK, toQuery } from './calls.ts';
+import { PRE_READ, toQuery } from './calls.ts';
 import type { GossipCosts } from './cost-meter.ts';
 import { lab6Rules } from './index.ts';
 
@@ -46,7 +46,7 @@ export class HandWrittenStore extends HandWrittenRun {
   write(node: NodeId, change: Change, options: WriteOptions = {}): this {
     const { session = null, look, isTimed = false, answer = { token: null } } = options;
     const answerWith = this.#invoke(node, 'write', [change, session, isTimed]);
-    if (look) this.probe(node, LOOK, { found: look, token: null });
+    if (look) this.probe(node, PRE_READ, { found: look, token: null });
     return answer === 'crash' ? this.crash(node).start(node) : answerWith(answer);
   }
 

@@ -1,7 +1,7 @@
-import type { Call, Duty, Fact, Heard, Session, Write } from './calls.ts';
+import type { Call, Obligation, Fact, VersionVector, Session, Write } from './calls.ts';
 
 /** What a session learns in one call. */
-export type Sighting = {
+export type Observation = {
   readonly writes: readonly Write[];
   /** The writes that the session now knows to be superseded. */
   readonly ended: readonly Write[];
@@ -16,21 +16,21 @@ export type Guarantees = { readonly seen: boolean; readonly causes: boolean };
  */
 export function continueSession(
   call: Call,
-  { writes, ended }: Sighting,
-  heard: Heard,
+  { writes, ended }: Observation,
+  heard: VersionVector,
   guarantees: Guarantees,
 ): Session {
   const { session, node } = call;
-  const duties = new Map<Fact, Duty>(session?.duties);
+  const obligations = new Map<Fact, Obligation>(session?.obligations);
   for (const effect of guarantees.causes ? writes : []) {
     // If the session already depends on this write, it also has the write's dependencies.
-    if (duties.has(effect.arrived)) continue;
-    for (const [fact, { call: learnedIn }] of effect.call.session?.duties ?? [])
-      if (!duties.has(fact)) duties.set(fact, { kind: 'cause', call, effect, learnedIn });
+    if (obligations.has(effect.arrived)) continue;
+    for (const [fact, { call: learnedIn }] of effect.call.session?.obligations ?? [])
+      if (!obligations.has(fact)) obligations.set(fact, { kind: 'cause', call, effect, learnedIn });
   }
   const seen = [...writes.map((write) => write.arrived), ...ended.map((write) => write.ended)];
   for (const fact of guarantees.seen ? seen : [])
-    if (duties.get(fact)?.kind !== 'seen') duties.set(fact, { kind: 'seen', call });
+    if (obligations.get(fact)?.kind !== 'seen') obligations.set(fact, { kind: 'seen', call });
   const home = !session || session.home === node ? node : undefined;
-  return { lastCall: call, duties, heard, home };
+  return { lastCall: call, obligations, heard, home };
 }

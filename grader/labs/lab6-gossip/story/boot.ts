@@ -14,17 +14,17 @@ import type {
   Token,
 } from '../../../../labs/lab6-gossip/types.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
-import { argumentsOf, canEndWrites, LOOK, PROMISE, toQuery } from '../rules/calls.ts';
+import { argumentsOf, canSupersede, PRE_READ, PROMISE, toQuery } from '../rules/calls.ts';
 
 type FindToken = (session: string | null) => Token;
 
-const wallets = new WeakMap<World, FindToken>();
+const tokenLookups = new WeakMap<World, FindToken>();
 
 /**
  * Tracks each session's latest token. A token is recorded only when its answer reaches the client,
  * because the replica may crash before then.
  */
-function openWallet(world: World): FindToken {
+function trackTokens(world: World): FindToken {
   const tokens = new Map<string | null, Token>();
   const callers = new Map<number, string | null>();
   world.observe((event) => {
@@ -36,7 +36,7 @@ function openWallet(world: World): FindToken {
       tokens.set(session, event.value['token'] ?? null);
   });
   const findToken: FindToken = (session) => tokens.get(session) ?? null;
-  wallets.set(world, findToken);
+  tokenLookups.set(world, findToken);
   return findToken;
 }
 
@@ -53,9 +53,9 @@ function serveSessions(replica: Replica, life: LifeHandle, findToken: FindToken)
     read,
     write(change: Change, session: string | null): unknown {
       // Read in the same event as the write, so that no message can arrive in between.
-      if (canEndWrites(change))
+      if (canSupersede(change))
         life.probe(
-          LOOK,
+          PRE_READ,
           copyPlain(read(Object.freeze(toQuery(change)), session) ?? null, 'read.result'),
         );
       return refusePromise('write', replica.write(change, findToken(session)));
@@ -66,7 +66,7 @@ function serveSessions(replica: Replica, life: LifeHandle, findToken: FindToken)
 /** Creates a replica's boot function. If `world` is omitted, every call gets a null token. */
 export function createReplicaBoot(program: NodeProgram, role: Plain, world?: World): BootNode {
   const config = copyPlain(role, 'role') as ReplicaConfig;
-  const findToken: FindToken = world ? (wallets.get(world) ?? openWallet(world)) : () => null;
+  const findToken: FindToken = world ? (tokenLookups.get(world) ?? trackTokens(world)) : () => null;
   const boot = createBoot(program, () => config);
   return (env, life) => {
     const replica = boot(env, life);

@@ -2,8 +2,8 @@ import { isFields, shorten, type Plain, type TimelineLabels } from '#harness';
 import type { Found } from '../../../../labs/lab6-gossip/types.ts';
 import { describeAnyMessage, formatData } from '../../../kit/any-messages.ts';
 import { guardLabels } from '../../../kit/guard-labels.ts';
-import { LOOK, type CallArguments } from '../rules/calls.ts';
-import { describeFound, describeRequest } from '../rules/words.ts';
+import { PRE_READ, type CallArguments } from '../rules/calls.ts';
+import { describeFound, describeRequest } from '../rules/describe.ts';
 
 function describeAnswer(method: string, answer: Plain): string {
   if (!isFields(answer)) return shorten(answer);
@@ -22,8 +22,8 @@ export const labels: TimelineLabels = guardLabels({
   },
   describeAnswer,
   describeProbe: (name, data) =>
-    name === LOOK ? `the grader reads first: ${describeAnswer('read', data)}` : undefined,
+    name === PRE_READ ? `the grader reads first: ${describeAnswer('read', data)}` : undefined,
 });
 
 export { argumentsOf } from '../rules/calls.ts';
-export { describeFound, quote } from '../rules/words.ts';
+export { describeFound, quote } from '../rules/describe.ts';

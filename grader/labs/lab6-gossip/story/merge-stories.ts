@@ -6,7 +6,7 @@ import { setUpReplicas } from './setup.ts';
 
 type Kind = 'add' | 'put';
 
-const endWrite = (story: GossipStory, kind: Kind, node: string, key: string, text: string) =>
+const supersede = (story: GossipStory, kind: Kind, node: string, key: string, text: string) =>
   kind === 'add' ? story.remove(node, key, text) : story.put(node, key, 'new');
 
 /**
@@ -28,7 +28,7 @@ export async function endBeforeArrival(story: GossipStory, kind: Kind): Promise<
   cut.end();
   // Otherwise, c could fetch the original write while a slow remove or put is still running.
   if (isNthSeed(story, 2)) story.nemesis.cutOneWay(c, b);
-  await endWrite(story, kind, b, key, 'old');
+  await supersede(story, kind, b, key, 'old');
   await story.sleep(1000);
   await healAndConverge(story);
   return hasArrived;
@@ -48,6 +48,6 @@ export async function endOneOfTwins(story: GossipStory, kind: Kind): Promise<voi
   nemesis.isolate(a);
   isolation.end();
   await story.untilShown(c, 'signs', 'sent');
-  await endWrite(story, kind, a, 'twins', 'same');
+  await supersede(story, kind, a, 'twins', 'same');
   await healAndConverge(story);
 }

@@ -27,7 +27,7 @@ const VISITS = 140;
 const MAX_PACE = 6000;
 const CLIENTS = ['alice', 'bob', 'carol', 'dave'];
 
-function drawFault(dice: Dice, replicas: readonly NodeId[]): FaultKind {
+function pickFault(dice: Dice, replicas: readonly NodeId[]): FaultKind {
   const [nodes, node] = [dice.shuffled(replicas), dice.pick(replicas)];
   const middle = dice.integer(1, nodes.length - 1);
   const [a, b] = [nodes.slice(0, middle), nodes.slice(middle)];
@@ -44,7 +44,7 @@ function drawFault(dice: Dice, replicas: readonly NodeId[]): FaultKind {
 }
 
 /** Injects network faults, faults after each kind of message and save, and late duplicates. */
-function harassReplicas(story: GossipStory): void {
+function injectFaults(story: GossipStory): void {
   const { dice, nemesis, replicas } = story;
   const lossy = { loss: 0.4, duplication: 0.3 };
   nemesis.setDials(dice.pick([{}, unreliableLink, reorderingLink, lossy, drawBadNetwork(dice)]));
@@ -55,7 +55,7 @@ function harassReplicas(story: GossipStory): void {
 }
 
 /** Returns a generator of random writes, which mixes repeated and unique values and amounts. */
-function createChangeDrawer(dice: Dice, hasRemoves: boolean): (query: Query) => Change {
+function createChangeGenerator(dice: Dice, hasRemoves: boolean): (query: Query) => Change {
   const common = dice.chance(0.5) ? drawKeys(dice, 3) : ['tea', 'jam', 'egg'];
   const repeats = hasRemoves ? dice.pick([0.5, 0.9]) : 0.2;
   const scale = dice.pick([999, 999, 2 ** 40]);
@@ -79,7 +79,7 @@ function createChangeDrawer(dice: Dice, hasRemoves: boolean): (query: Query) => 
 }
 
 /** Partitions a replica for long enough that a program might give up on it or forget a remove. */
-async function keepApart(story: GossipStory): Promise<void> {
+async function runLongPartition(story: GossipStory): Promise<void> {
   const [node = '', ...others] = story.dice.shuffled(story.replicas);
   const lasting = drawDuration(story.dice, 5000, 70_000);
   story.nemesis.beginFault({ kind: 'halves', groups: [[node], others] }, { for: lasting });
@@ -123,7 +123,7 @@ async function visit(
  * whose dependencies are missing. If reads are slow, the dependencies often arrive between two
  * reads, so we need more new sessions.
  */
-const drawIsGuest = (story: GossipStory, hasSessions: boolean): boolean =>
+const shouldUseNewSession = (story: GossipStory, hasSessions: boolean): boolean =>
   story.dice.chance(hasSessions && story.slowCallTime > 0 ? 0.6 : 0.25);
 
 /** Runs a swarm on 2 to 5 replicas. If a final check follows, it returns with faults active. */
@@ -131,29 +131,31 @@ export async function runSwarm(story: GossipStory, options: SwarmOptions): Promi
   const { types, hasRemoves = false, hasSessions = false } = options;
   const { dice, nemesis } = story;
   const replicas = story.startReplicas(dice.pick([2, 3, 3, 4, 5, 5]));
-  harassReplicas(story);
+  injectFaults(story);
   const names = dice.chance(0.5) ? drawKeys(dice, types.length) : [];
   const queries = types.map((type, i) => ({ type, key: names[i] ?? `${type}${i + 1}` }));
-  const drawChange = createChangeDrawer(dice, hasRemoves);
+  const nextChange = createChangeGenerator(dice, hasRemoves);
   const createClient = (name: string): Client => ({
     session: hasSessions ? name : undefined,
     node: dice.pick(replicas),
     isBusy: false,
   });
   const clients = CLIENTS.map(createClient);
-  const [drawnPace, longCutAt] = [dice.pick([10, 150, 150, 400]), dice.integer(0, 4 * VISITS)];
+  const [basePace, longCutAt] = [dice.pick([10, 150, 150, 400]), dice.integer(0, 4 * VISITS)];
   const counts: SwarmCounts = { writes: 0, cutOff: 0, moves: 0 };
   for (let i = 0; i < VISITS; i++) {
     // Wait for busy replicas, or the whole workload could finish while they are still starting.
     const stall = i % 10 === 1 ? Math.max(...replicas.map((node) => story.busyFor(node))) : 0;
     if (stall > 1000) await story.sleep(stall);
     // Slow down for slow programs, so that faults outlast calls and clients don't skip visits.
-    const pace = Math.max(drawnPace, Math.min(4 * story.slowCallTime, MAX_PACE));
-    if (i === longCutAt) await keepApart(story);
+    const pace = Math.max(basePace, Math.min(4 * story.slowCallTime, MAX_PACE));
+    if (i === longCutAt) await runLongPartition(story);
     await story.sleep(dice.chance(0.1) ? 0 : dice.between(0, pace));
     if (dice.chance(0.1))
-      nemesis.beginFault(drawFault(dice, replicas), { for: pace * dice.between(0.3, 20) });
-    const client = drawIsGuest(story, hasSessions) ? createClient(`guest${i}`) : dice.pick(clients);
+      nemesis.beginFault(pickFault(dice, replicas), { for: pace * dice.between(0.3, 20) });
+    const client = shouldUseNewSession(story, hasSessions)
+      ? createClient(`guest${i}`)
+      : dice.pick(clients);
     if (client.isBusy) continue;
     // The first session never moves, so it must always be served. The second only reads.
     if (!hasSessions || (client !== clients[0] && dice.chance(0.4))) {
@@ -165,7 +167,7 @@ export async function runSwarm(story: GossipStory, options: SwarmOptions): Promi
     const reads = clients.includes(client)
       ? tour.slice(0, isReader ? 2 : dice.integer(0, 1))
       : tour;
-    const writes = !isReader && dice.chance(0.65) ? [drawChange(dice.pick(queries))] : [];
+    const writes = !isReader && dice.chance(0.65) ? [nextChange(dice.pick(queries))] : [];
     void visit(story, client, [...reads, ...writes], counts);
     if (!dice.chance(0.06)) continue;
     // A save takes 1 ms, so this crash happens during the save or just after the answer.

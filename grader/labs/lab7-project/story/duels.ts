@@ -23,7 +23,7 @@ type Duel = {
   readonly has: (fault: Fault) => boolean;
 };
 
-function spoilNetwork({ client, run, scale }: Duel): void {
+function degradeNetwork({ client, run, scale }: Duel): void {
   const { dice, nemesis, servers } = client.story;
   const duplication = dice.pick([0, 0.5]);
   if (dice.chance(0.5)) {
@@ -68,7 +68,7 @@ function beginFaults({ client: { story }, has }: Duel): OngoingFault[] {
     );
 }
 
-async function fight(duel: Duel, key: Key, isCutShort: boolean): Promise<void> {
+async function runDuel(duel: Duel, key: Key, isCutShort: boolean): Promise<void> {
   const { client, scale } = duel;
   const { story } = client;
   const { dice, servers } = story;
@@ -97,7 +97,11 @@ async function fight(duel: Duel, key: Key, isCutShort: boolean): Promise<void> {
 }
 
 /** The ending of a swarm without a final check: two of the remaining servers must answer. */
-export async function calmDown(client: Client, key: Key, cutOff: readonly NodeId[]): Promise<void> {
+export async function healAndRead(
+  client: Client,
+  key: Key,
+  cutOff: readonly NodeId[],
+): Promise<void> {
   const { story } = client;
   const { dice, nemesis, world } = story;
   nemesis.endAllFaults();
@@ -112,10 +116,10 @@ export async function calmDown(client: Client, key: Key, cutOff: readonly NodeId
 /** Starts the servers and runs the duels. `faults` defaults to all that the program claims. */
 export async function runDuels(client: Client, faults?: readonly Fault[]): Promise<void> {
   // Four servers expose treating half as a majority, and five expose counting a reply twice.
-  await fightDuels(client, await client.startServers(client.story.dice.pick([3, 4, 5, 5])), faults);
+  await runDuelsOn(client, await client.startServers(client.story.dice.pick([3, 4, 5, 5])), faults);
 }
 
-export async function fightDuels(
+export async function runDuelsOn(
   client: Client,
   servers: readonly NodeId[],
   faults?: readonly Fault[],
@@ -130,15 +134,15 @@ export async function fightDuels(
   if (dice.chance(0.5)) await client.warmUp(isFailover ? 'x' : 'first');
   if (isFailover) await story.sleep(5000);
   const duel = { client, run: followRun(story), scale: dice.pick([5, 20, 80]), has };
-  if (has('loss')) spoilNetwork(duel);
+  if (has('loss')) degradeNetwork(duel);
   if (has('restart')) restartAfterSends(duel, 4 * keys.length);
   const hasDeaths = isFailover || (has('death') && (faults !== undefined || dice.chance(0.3)));
   const fatalKey = hasDeaths ? dice.pick(keys) : undefined;
   for (const key of keys) {
     if (key === fatalKey) duel.run.soon(duel.scale, () => minority.forEach((id) => story.kill(id)));
-    await fight(duel, key, key === keys.at(-1) && endsAbruptly(story));
+    await runDuel(duel, key, key === keys.at(-1) && endsAbruptly(story));
   }
   if (story.hasFinalCheck) return;
   const isCutOff = has('partition') && story.isClaimed('death') && dice.chance(0.5);
-  await calmDown(client, dice.pick(keys), isCutOff ? minority : []);
+  await healAndRead(client, dice.pick(keys), isCutOff ? minority : []);
 }

@@ -54,7 +54,7 @@ export class Stage {
   }
 
   /** Waits until a message is intercepted, and others sent with it have had time to arrive. */
-  async untilTaken(intervention: Intervention): Promise<void> {
+  async untilIntercepted(intervention: Intervention): Promise<void> {
     await this.story.waitUntil(() => intervention.count > 0, ANSWER_TIME);
     await this.story.sleep(8);
   }

@@ -55,7 +55,7 @@ export async function cutOffInTurn({ story, client, cast }: Stage): Promise<void
  * A follower's messages reach only the leader, and arrive late. The leader keeps writing, and is
  * then isolated.
  */
-export async function replaceHelper({ story, client, cast }: Stage): Promise<void> {
+export async function replaceFollower({ story, client, cast }: Stage): Promise<void> {
   const { dice, nemesis } = story;
   const value = client.nextValue();
   const hops = new Map<NodeId, NodeId>();
@@ -63,10 +63,10 @@ export async function replaceHelper({ story, client, cast }: Stage): Promise<voi
     if (node !== from && !hops.has(node) && carries(message, value)) hops.set(node, from);
   });
   await story.waitFor(client.overwrite(cast[0], KEY, value));
-  const [helper, leader] = [...hops].at(-1) ?? [cast[1], cast[0]];
-  const others = cast.filter((node) => node !== leader && node !== helper);
-  nemesis.beginFault({ kind: 'one-way', from: [helper], to: others });
-  nemesis.delay({ from: helper, to: leader }, dice.between(85, 100));
+  const [follower, leader] = [...hops].at(-1) ?? [cast[1], cast[0]];
+  const others = cast.filter((node) => node !== leader && node !== follower);
+  nemesis.beginFault({ kind: 'one-way', from: [follower], to: others });
+  nemesis.delay({ from: follower, to: leader }, dice.between(85, 100));
   // Keep a reply from the follower in flight at all times, including when it is replaced.
   for (let i = 0; i < 20 && !story.isBusy(leader); i++)
     await story.waitFor(client.overwrite(leader, `k${i}`), 2000);
@@ -89,7 +89,7 @@ export async function dieWithOpenCalls(stage: Stage): Promise<void> {
   story.on('send', ({ message }) => (isLastSent ||= carries(message, values.at(-1) ?? '')));
   for (const value of values) void client.write(cast[0], KEY, value);
   await story.waitUntil(() => isLastSent, values.length * story.pace);
-  await stage.untilTaken(loss);
+  await stage.untilIntercepted(loss);
   for (const node of cast.slice(0, dice.integer(1, cast.length - stage.majority))) story.kill(node);
 }
 
@@ -126,7 +126,7 @@ export async function restartInSave(stage: Stage): Promise<void> {
  * Drops a writer's outgoing messages after its first replies arrive. Its followers then restart,
  * and another server makes a competing write.
  */
-export async function restartHelpers(stage: Stage): Promise<void> {
+export async function restartFollowers(stage: Stage): Promise<void> {
   const { story, client, cast, majority } = stage;
   const [writer, rival] = [cast[0], story.dice.pick(cast.slice(majority))];
   stage.letTalk(cast.slice(0, majority));

@@ -12,11 +12,11 @@ async function writeHalfway(
     where: (message, _, to) => !holders.includes(to) && carries(message, value),
   });
   void stage.client.write(holders[0] ?? '', KEY, value);
-  await stage.untilTaken(loss);
+  await stage.untilIntercepted(loss);
   return loss;
 }
 
-const drawMinority = ({ story, cast, majority }: Stage): NodeId[] =>
+const pickMinority = ({ story, cast, majority }: Stage): NodeId[] =>
   cast.slice(0, story.dice.integer(1, cast.length - majority));
 
 /** Reads on a server that has the value, and then from a majority that excludes `holders`. */
@@ -34,7 +34,7 @@ async function readTwice(
 
 /** Reads a partial write on the minority that has it, and then reads from the other servers. */
 export async function readHalfDoneWrite(stage: Stage): Promise<void> {
-  const holders = drawMinority(stage);
+  const holders = pickMinority(stage);
   const loss = await writeHalfway(stage, holders);
   if (stage.story.dice.chance(0.5)) stage.letMajorityTalk(holders);
   await readTwice(stage, holders, loss);
@@ -103,7 +103,7 @@ export async function resumeOlderWrite(stage: Stage): Promise<void> {
 /** A majority completes a newer write, and then a read's quorum includes the older, partial one. */
 export async function overwriteHalfDoneWrite(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
-  const holders = drawMinority(stage);
+  const holders = pickMinority(stage);
   const loss = await writeHalfway(stage, holders);
   const others = stage.letMajorityTalk([], holders);
   const [rival = '', ...silent] = story.dice.shuffled(others);
@@ -115,14 +115,14 @@ export async function overwriteHalfDoneWrite(stage: Stage): Promise<void> {
 }
 
 /** A write reaches only one peer. The writer restarts, and writes again without that peer. */
-export async function writeAgainInNextLife(stage: Stage): Promise<void> {
+export async function writeAgainAfterRestart(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const [[writer, holder], value] = [cast, client.nextValue()];
   const loss = story.nemesis.drop({
     where: (message, _, to) => to !== holder && carries(message, value),
   });
   void client.write(writer, KEY, value);
-  await stage.untilTaken(loss);
+  await stage.untilIntercepted(loss);
   stage.letMajorityTalk([writer], [holder]);
   await stage.restart([writer]);
   loss.lift();
@@ -134,14 +134,14 @@ export async function writeAgainInNextLife(stage: Stage): Promise<void> {
 }
 
 /** A write reaches only one peer. The writer stays up, and writes again without that peer. */
-export async function writeAgainInSameLife(stage: Stage): Promise<void> {
+export async function writeAgainWithoutRestart(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;
   const [[writer, holder], value] = [cast, client.nextValue()];
   const loss = story.nemesis.drop({
     where: (message, _, to) => to !== holder && carries(message, value),
   });
   const first = client.write(writer, KEY, value);
-  await stage.untilTaken(loss);
+  await stage.untilIntercepted(loss);
   stage.letMajorityTalk([writer], [holder]);
   await story.waitFor(Promise.race([first, client.write(writer, KEY)]), 3000);
   stage.letMajorityTalk([holder], [writer]);

@@ -20,7 +20,7 @@ export async function overtakeWrite(stage: Stage): Promise<void> {
     });
     stage.letTalk(side);
     stalled.push({ side, held, call: client.compete(writer, KEY, value) });
-    await stage.untilTaken(held);
+    await stage.untilIntercepted(held);
   }
   await stage.restart(cast.slice(-majority, majority));
   for (const { side, held, call } of stalled) {
@@ -35,7 +35,7 @@ export async function overtakeWrite(stage: Stage): Promise<void> {
  * Starts two concurrent writes on one or two servers, and delays their messages so that the two
  * halves of the cluster receive them in opposite orders.
  */
-export const writeTwins =
+export const raceTwoWrites =
   (writers: 1 | 2) =>
   async ({ story, client, cast }: Stage): Promise<void> => {
     const [first, second] = [client.nextValue(), client.nextValue()];

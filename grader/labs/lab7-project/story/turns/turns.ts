@@ -9,10 +9,10 @@ import type { Fault, Key, Text } from '../../../../../labs/lab7-project/types.ts
 import { kindOfSave } from '../../../../kit/wide/event-kinds.ts';
 import { OVER_10, OVER_128 } from '../../../../kit/wide/index.ts';
 import type { Client } from '../client.ts';
-import { calmDown, fightDuels } from '../duels.ts';
+import { healAndRead, runDuelsOn } from '../duels.ts';
 import type { ProjectStory } from '../project-story.ts';
 import { endsAbruptly } from '../setup.ts';
-import { drawHabits, type Habits } from './habits.ts';
+import { pickFaultProfile, type FaultProfile } from './fault-profile.ts';
 import { Switchboard } from './switchboard.ts';
 
 /** The timeout for a turn. A group may be unable to answer, so it's better to move on. */
@@ -24,14 +24,16 @@ const MAX_EVENTS = { turns: 20_000, reads: 100_000 } as const;
 /** Write counts that are large enough to trigger a snapshot or a chunked state transfer. */
 const MANY_WRITES = [OVER_10, OVER_10, OVER_10, OVER_10, 24, 24, 70, OVER_128];
 
-const mayGoOn = ({ world }: ProjectStory, phase: keyof typeof MAX_EVENTS = 'turns'): boolean =>
-  world.kernel.eventCount < MAX_EVENTS[phase];
+const hasEventBudget = (
+  { world }: ProjectStory,
+  phase: keyof typeof MAX_EVENTS = 'turns',
+): boolean => world.kernel.eventCount < MAX_EVENTS[phase];
 
 class Turns {
   readonly #client: Client;
   readonly #story: ProjectStory;
   readonly #dice: Dice;
-  readonly #habits: Habits;
+  readonly #profile: FaultProfile;
   readonly #board: Switchboard;
   /** Whether each write uses a new key, so that later writes can't hide a lost one. */
   readonly #hasFreshKeys: boolean;
@@ -46,15 +48,15 @@ class Turns {
   constructor(client: Client, hasRestarts: boolean) {
     const { story } = client;
     [this.#client, this.#story, this.#dice] = [client, story, story.dice];
-    this.#habits = drawHabits(story.dice, hasRestarts);
+    this.#profile = pickFaultProfile(story.dice, hasRestarts);
     this.#hasFreshKeys = client.workload === 'store' && story.dice.chance(0.35);
-    this.#board = new Switchboard(story, (node, kind) => this.#meet(node, kind));
-    story.on('durable', ({ node, cells }) => this.#meet(node, kindOfSave(cells), true));
+    this.#board = new Switchboard(story, (node, kind) => this.#onSendOrSave(node, kind));
+    story.on('durable', ({ node, cells }) => this.#onSendOrSave(node, kindOfSave(cells), true));
     story.on('send', ({ node }) => this.#sent.set(node, (this.#sent.get(node) ?? 0) + 1));
   }
 
   /** Makes a random read or write. Writes occasionally reuse an earlier value. */
-  #call(node: NodeId, reads = this.#habits.reads): Promise<void> {
+  #call(node: NodeId, reads = this.#profile.reads): Promise<void> {
     const [client, dice, keys, values] = [this.#client, this.#dice, this.#keys, this.#values];
     if (this.#story.openCalls >= MAX_OPEN_CALLS) return this.#awaitOpenCall();
     if (dice.chance(reads)) return client.read(node, dice.pick(keys.slice(-2)));
@@ -71,13 +73,13 @@ class Turns {
   }
 
   /** Picks the next majority. It favors servers outside the previous one, to minimize overlap. */
-  #drawMajority(): readonly NodeId[] {
+  #pickMajority(): readonly NodeId[] {
     const [dice, last] = [this.#dice, this.#group];
     const servers = dice.shuffled(this.#story.servers);
     const missing = servers.filter((node) => !last.includes(node));
     const count = (node: NodeId): number => this.#sent.get(node) ?? 0;
     const [leader] = last.toSorted((a, b) => count(b) - count(a));
-    const isDeposed = dice.chance(this.#habits.deposes);
+    const isDeposed = dice.chance(this.#profile.deposes);
     const order = [...missing.slice(0, dice.pick([0, 1, 2, 2, 2, 2])), ...servers];
     const wanted = new Set(order.filter((node) => !isDeposed || node !== leader));
     return [...wanted].slice(0, Math.floor(servers.length / 2) + 1);
@@ -108,25 +110,25 @@ class Turns {
    * May inject a fault or a call when a server sends or saves. In each turn, a kind of message
    * triggers this only once, and a kind of save once per server.
    */
-  #meet(node: NodeId, form: string, isSave = false): void {
-    const [story, dice, habits] = [this.#story, this.#dice, this.#habits];
+  #onSendOrSave(node: NodeId, form: string, isSave = false): void {
+    const [story, dice, profile] = [this.#story, this.#dice, this.#profile];
     const moment = isSave ? `${node} ${form}` : form;
     if (this.#phase === 'over' || !this.#group.includes(node) || this.#moments.has(moment)) return;
     this.#moments.add(moment);
     const kind = `${isSave ? 'save' : 'send'} ${form}`;
     const soon = (act: () => void): void => void story.sleep(0).then(act);
     const mayCut = this.#phase === 'may-be-cut';
-    const isCut = mayCut && habits.makes('cut', kind);
+    const isCut = mayCut && profile.makes('cut', kind);
     if (isCut) this.#cut(node);
-    if (isCut ? dice.chance(habits.restarts) : mayCut && habits.makes('restart', kind)) {
+    if (isCut ? dice.chance(profile.restarts) : mayCut && profile.makes('restart', kind)) {
       // After a save, crash immediately, before the code that follows the save can run.
       if (isSave) this.#restart([node]);
       else soon(() => this.#restart([node]));
     }
     if (isCut) return;
-    if (habits.makes('release', kind))
+    if (profile.makes('release', kind))
       soon(() => this.#board.release(dice.pick([[node], this.#group])));
-    if (mayCut && habits.makes('call', kind)) soon(() => void this.#call(node, 0.5));
+    if (mayCut && profile.makes('call', kind)) soon(() => void this.#call(node, 0.5));
   }
 
   /**
@@ -149,15 +151,15 @@ class Turns {
 
   /** @param mayPause whether the servers outside the group may be paused during the turn */
   async takeTurn(mayPause: boolean): Promise<void> {
-    const [story, dice, habits] = [this.#story, this.#dice, this.#habits];
-    const group = dice.chance(0.1) ? story.servers : this.#drawMajority();
+    const [story, dice, profile] = [this.#story, this.#dice, this.#profile];
+    const group = dice.chance(0.1) ? story.servers : this.#pickMajority();
     const others = story.servers.filter((node) => !group.includes(node));
     this.#begin(group, 'may-be-cut', dice.pick([0, 0, 0, 0, 0, 0, 1, 2]));
     const paused = mayPause && dice.chance(0.3) ? others : [];
     const pauses = paused.map((node) => story.nemesis.pause(node));
-    if (habits.makes('release', 'begin')) this.#board.release(group);
+    if (profile.makes('release', 'begin')) this.#board.release(group);
     const actor = dice.pick(group);
-    const rivals = dice.chance(habits.rivals) ? [dice.pick([actor, dice.pick(group)])] : [];
+    const rivals = dice.chance(profile.rivals) ? [dice.pick([actor, dice.pick(group)])] : [];
     const isResumed = group.some((node) => story.isBusy(node)) && dice.chance(0.3);
     await this.#finish(
       isResumed ? [this.#awaitOpenCall()] : [actor, ...rivals].map((node) => this.#call(node)),
@@ -167,30 +169,30 @@ class Turns {
     if (others.length > 0 && dice.chance(0.25)) void this.#call(dice.pick(others), 0.6);
     if (dice.chance(0.7)) this.#board.connect(() => false);
     await story.sleep(3);
-    if (habits.makes('release', 'end')) this.#board.release(story.servers);
+    if (profile.makes('release', 'end')) this.#board.release(story.servers);
     await story.sleep(3);
-    if (!dice.chance(habits.restarts / 3)) return;
+    if (!dice.chance(profile.restarts / 3)) return;
     this.#restart(dice.pick([story.servers, group, [dice.pick(story.servers)]]));
     await story.sleep(1);
   }
 
   async writeMany(): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
-    this.#begin(this.#drawMajority(), 'over');
-    for (let left = dice.pick(MANY_WRITES); left > 0 && mayGoOn(story); left--) {
+    this.#begin(this.#pickMajority(), 'over');
+    for (let left = dice.pick(MANY_WRITES); left > 0 && hasEventBudget(story); left--) {
       const write = story.put(dice.pick(this.#group), 'many', this.#client.nextValue());
       if (!(await story.waitFor(write, TURN_TIME))) return;
     }
   }
 
   async readAll(): Promise<void> {
-    this.#begin(this.#drawMajority(), 'whole');
+    this.#begin(this.#pickMajority(), 'whole');
     const reader = this.#dice.pick(this.#group);
     for (const key of this.#keys.toReversed()) {
       this.#phase = 'whole';
       const { answers } = this.#story;
       await this.#finish([this.#client.read(reader, key)]);
-      if (this.#story.answers === answers || !mayGoOn(this.#story, 'reads')) return;
+      if (this.#story.answers === answers || !hasEventBudget(this.#story, 'reads')) return;
     }
   }
 }
@@ -202,7 +204,7 @@ export async function runTurns(client: Client, faults?: readonly Fault[]): Promi
   // Favor three servers, where a specific sequence of faults is most likely to occur.
   const servers = await client.startServers(dice.pick([3, 3, 3, 3, 3, 4, 5, 5]));
   const has = (fault: Fault): boolean => faults?.includes(fault) ?? story.isClaimed(fault);
-  if (!has('loss')) return fightDuels(client, servers, faults);
+  if (!has('loss')) return runDuelsOn(client, servers, faults);
   if (dice.chance(0.5)) await client.warmUp(workload === 'consensus' ? 'first' : 'x');
   if (dice.chance(0.2)) {
     const later = { kind: 'exponential', min: 0, mean: dice.pick([5, 60]) } as const;
@@ -213,17 +215,17 @@ export async function runTurns(client: Client, faults?: readonly Fault[]): Promi
   const turns = new Turns(client, has('restart'));
   const manyAt = workload === 'store' && dice.chance(0.15) ? dice.integer(0, 3) : -1;
   const [count, answered] = [dice.integer(5, 12), story.answers];
-  for (let i = 0; i < count && mayGoOn(story); i++) {
+  for (let i = 0; i < count && hasEventBudget(story); i++) {
     // Once a value is decided, more turns are unlikely to find a bug.
     if (workload === 'consensus' && story.answers > answered + 1) break;
     if (i === manyAt) await turns.writeMany();
     await turns.takeTurn(has('clock'));
   }
   if (endsAbruptly(story)) return;
-  for (let i = 0; i < 2 && mayGoOn(story); i++) await turns.readAll();
+  for (let i = 0; i < 2 && hasEventBudget(story); i++) await turns.readAll();
   if (story.hasFinalCheck) return;
   // Kill a minority, because a stuck server goes unnoticed until it is needed for a quorum.
   if (has('death') && dice.chance(0.6))
     for (const node of servers.slice(0, Math.floor((servers.length - 1) / 2))) story.kill(node);
-  await calmDown(client, 'x', []);
+  await healAndRead(client, 'x', []);
 }

@@ -7,7 +7,7 @@ import type { Dice } from '#harness';
 /** A reaction to a send or save: end the turn, restart, deliver held messages, or make a call. */
 export type Move = 'cut' | 'restart' | 'release' | 'call';
 
-export type Habits = {
+export type FaultProfile = {
   /** Randomly decides whether to make a move. Some kinds of event trigger it much more often. */
   readonly makes: (move: Move, kind: string) => boolean;
   /** The chance of a restart when a turn is interrupted. Between turns, it is a third of this. */
@@ -20,7 +20,7 @@ export type Habits = {
   readonly reads: number;
 };
 
-export function drawHabits(dice: Dice, hasRestarts: boolean): Habits {
+export function pickFaultProfile(dice: Dice, hasRestarts: boolean): FaultProfile {
   const often = dice.pick([0, 0, 0.08, 0.2]);
   /** For each move, its base probability and the fraction of event kinds that get a high one. */
   const odds: Record<Move, readonly [usual: number, weak: number]> = {

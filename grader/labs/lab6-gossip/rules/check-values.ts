@@ -1,8 +1,15 @@
 /** Checks the result of reading a cart or a register. */
 import type { Bounds } from './bounds.ts';
-import { canEndWrites, type Call, type Duty, type Write } from './calls.ts';
+import { canSupersede, type Call, type Obligation, type Write } from './calls.ts';
 import type { GossipContext, RuleId } from './rule-texts.ts';
-import { describeDuty, describeRead, describeRequest, listCallsOf, prove, quote } from './words.ts';
+import {
+  describeObligation,
+  describeRead,
+  describeRequest,
+  listCallsOf,
+  prove,
+  quote,
+} from './describe.ts';
 
 export type Check = {
   readonly report: GossipContext['report'];
@@ -13,14 +20,14 @@ export type Check = {
 };
 
 /** The rule that is violated when a write is missing, by the reason the write was required. */
-export const RULE_OF_DUTY = {
+export const OBLIGATION_RULES = {
   spread: 'spreads',
   seen: 'session-goes-forward',
   cause: 'causes-first',
 } as const satisfies Record<string, RuleId>;
 
 /** Returns the value of an add or put, or undefined for other writes. */
-export const textOf = ({ change }: Write): string | undefined =>
+export const writtenValue = ({ change }: Write): string | undefined =>
   change.kind === 'add' || change.kind === 'put' ? change.value : undefined;
 
 /**
@@ -28,20 +35,24 @@ export const textOf = ({ change }: Write): string | undefined =>
  * because each is the only possible source of its value.
  * @param forgivesForm whether a value may appear once for each write of that value
  */
-export function checkTexts(check: Check, found: readonly string[], forgivesForm: boolean): Write[] {
+export function checkValues(
+  check: Check,
+  found: readonly string[],
+  forgivesForm: boolean,
+): Write[] {
   const { report, call, writes } = check;
   const sources = new Map(found.map((text) => [text, [] as Write[]]));
   const isTooOften = (text: string): boolean =>
     found.filter((one) => one === text).length >
-    Math.max(1, forgivesForm ? writes.filter((write) => textOf(write) === text).length : 1);
+    Math.max(1, forgivesForm ? writes.filter((write) => writtenValue(write) === text).length : 1);
   const twice = sources.size < found.length ? found.find(isTooOften) : undefined;
   if (twice !== undefined) {
     const text = `${describeRead(call)} returned ${quote(twice)} more than once.`;
-    const origins = writes.filter((write) => textOf(write) === twice).slice(-2);
+    const origins = writes.filter((write) => writtenValue(write) === twice).slice(-2);
     report('nothing-invented', call.node, text, prove(...origins.map((one) => one.call), call));
   }
   for (const write of writes) {
-    const text = textOf(write);
+    const text = writtenValue(write);
     if (text === undefined) continue;
     const shown = sources.get(text);
     if (shown) shown.push(write);
@@ -55,14 +66,14 @@ export function checkTexts(check: Check, found: readonly string[], forgivesForm:
 }
 
 /** Whether the first write would supersede the second, provided that its replica had the second. */
-export function isAimedAt(ender: Write, write: Write): boolean {
-  const [{ change }, text] = [ender, textOf(write)];
-  if (ender === write || text === undefined) return false;
+export function wouldSupersede(superseder: Write, write: Write): boolean {
+  const [{ change }, text] = [superseder, writtenValue(write)];
+  if (superseder === write || text === undefined) return false;
   return change.kind === 'put' || (change.kind === 'remove' && change.value === text);
 }
 
 function describeRival(rival: Write, write: Write): string {
-  const why = isAimedAt(rival, write)
+  const why = wouldSupersede(rival, write)
     ? `${rival.call.node} didn't have the ${write.change.kind} at that point`
     : 'it removes a different item';
   const request = describeRequest(rival.change);
@@ -71,45 +82,48 @@ function describeRival(rival: Write, write: Write): string {
 
 function checkMissing({ report, bounds, call, writes }: Check, write: Write, text: string): void {
   if (write.ended.has(call.node)) return bounds.prove(write.ended, call);
-  const duty = bounds.findDuty(write.arrived, call);
-  if (!duty) return;
-  if (write.possibleEnders.some((ender) => bounds.mayHave(call, ender)))
+  const obligation = bounds.findObligation(write.arrived, call);
+  if (!obligation) return;
+  if (write.possibleSuperseders.some((superseder) => bounds.mayHave(call, superseder)))
     return bounds.prove(write.ended, call);
-  const why = describeDuty(duty, call, `that ${write.change.kind}`);
-  const cause = bounds.suggestCause(duty, call, write);
+  const why = describeObligation(obligation, call, `that ${write.change.kind}`);
+  const cause = bounds.suggestCause(obligation, call, write);
   // Look for a put or remove that a faulty merge may have allowed to supersede the write.
-  const enders = writes.filter((one) => canEndWrites(one.change) && bounds.mayHave(call, one));
+  const superseders = writes.filter((one) => canSupersede(one.change) && bounds.mayHave(call, one));
   const recent =
-    duty.kind === 'own' ? enders.findLast((one) => one.call.at >= duty.call.at) : undefined;
-  const aimed = cause === '' ? enders.findLast((one) => isAimedAt(one, write)) : undefined;
-  const rival = aimed ?? recent;
+    obligation.kind === 'own'
+      ? superseders.findLast((one) => one.call.at >= obligation.call.at)
+      : undefined;
+  const matching =
+    cause === '' ? superseders.findLast((one) => wouldSupersede(one, write)) : undefined;
+  const rival = matching ?? recent;
   report(
-    duty.kind === 'own' ? 'keeps-writes' : RULE_OF_DUTY[duty.kind],
+    obligation.kind === 'own' ? 'keeps-writes' : OBLIGATION_RULES[obligation.kind],
     call.node,
     `${describeRead(call)} didn't return ${quote(text)}, although ${why}.` +
       `${cause}${rival ? describeRival(rival, write) : ''}`,
-    prove(write.call, rival?.call, ...listCallsOf(duty), call),
+    prove(write.call, rival?.call, ...listCallsOf(obligation), call),
   );
 }
 
-type End = { readonly duty: Duty; readonly ender: Write | undefined };
+type Supersession = { readonly obligation: Obligation; readonly superseder: Write | undefined };
 
 /** Returns the reason why this answer must treat a write as superseded, if there is one. */
-function findEnd({ bounds, call }: Check, write: Write): End | undefined {
-  for (const ender of write.certainEnders) {
-    const duty = bounds.findDuty(ender.arrived, call);
-    if (duty) return { duty, ender };
+function findSupersession({ bounds, call }: Check, write: Write): Supersession | undefined {
+  for (const superseder of write.definiteSuperseders) {
+    const obligation = bounds.findObligation(superseder.arrived, call);
+    if (obligation) return { obligation, superseder };
   }
-  const duty = bounds.findDuty(write.ended, call);
-  if (!duty) return undefined;
-  const ender = write.possibleEnders.find((one) => bounds.mayHave(duty.call, one));
-  return { duty, ender };
+  const obligation = bounds.findObligation(write.ended, call);
+  if (!obligation) return undefined;
+  const superseder = write.possibleSuperseders.find((one) => bounds.mayHave(obligation.call, one));
+  return { obligation, superseder };
 }
 
 function checkShown(check: Check, text: string, all: readonly Write[]): Write[] {
   const { bounds, call } = check;
   const possible = all.filter((write) => bounds.mayHave(call, write));
-  const live = possible.filter((write) => !findEnd(check, write));
+  const live = possible.filter((write) => !findSupersession(check, write));
   const [only] = live;
   if (only && live.length === 1) {
     bounds.prove(only.arrived, call);
@@ -117,27 +131,36 @@ function checkShown(check: Check, text: string, all: readonly Write[]): Write[] 
   }
   if (only) return [];
   const last = possible.at(-1);
-  const end = last && findEnd(check, last);
-  if (last && end) reportReturn(check, text, last, end);
+  const end = last && findSupersession(check, last);
+  if (last && end) reportReappearance(check, text, last, end);
   else reportInvention(check, text, all.at(-1));
   return [];
 }
 
-function reportReturn(check: Check, text: string, write: Write, { duty, ender }: End): void {
+function reportReappearance(
+  check: Check,
+  text: string,
+  write: Write,
+  { obligation, superseder }: Supersession,
+): void {
   const { report, bounds, call } = check;
-  const replacement = ender && textOf(ender);
+  const replacement = superseder && writtenValue(superseder);
   const what =
     replacement === undefined
-      ? `the ${ender ? 'remove' : 'write'} that superseded it`
+      ? `the ${superseder ? 'remove' : 'write'} that superseded it`
       : `the put of ${quote(replacement)} that replaced it`;
   // If the remove or put could have arrived, a faulty merge is more likely than slow gossip.
-  const hasArrived = duty.kind === 'spread' && (!ender || bounds.mayHave(call, ender));
+  const hasArrived =
+    obligation.kind === 'spread' && (!superseder || bounds.mayHave(call, superseder));
   report(
-    duty.kind === 'own' || hasArrived ? 'removed-stays-removed' : RULE_OF_DUTY[duty.kind],
+    obligation.kind === 'own' || hasArrived
+      ? 'removed-stays-removed'
+      : OBLIGATION_RULES[obligation.kind],
     call.node,
     `${describeRead(call)} returned ${quote(text)}, although ` +
-      `${describeDuty(duty, call, what)}.${bounds.suggestCause(duty, call, ender ?? write)}`,
-    prove(write.call, ender?.call, ...listCallsOf(duty), call),
+      `${describeObligation(obligation, call, what)}.` +
+      bounds.suggestCause(obligation, call, superseder ?? write),
+    prove(write.call, superseder?.call, ...listCallsOf(obligation), call),
   );
 }
 

@@ -3,7 +3,7 @@ import type { NodeId } from '#harness';
 import type { Change, Found, Query } from '../../../../labs/lab6-gossip/types.ts';
 import type { Evidence } from '../../../kit/monitor.ts';
 import { cite, formatMs } from '../../../kit/values.ts';
-import { toQuery, type Call, type Duty } from './calls.ts';
+import { toQuery, type Call, type Obligation } from './calls.ts';
 
 const MAX_QUOTED = 24;
 const MAX_LISTED = 6;
@@ -60,13 +60,19 @@ export const prove = (...calls: readonly (Call | undefined)[]): Evidence[] =>
     .map((call) => cite(call.event, () => describeCall(call)));
 
 /** Returns the calls that a report cites as evidence for an obligation. */
-export const listCallsOf = (duty: Duty): Call[] =>
-  duty.kind === 'cause' ? [duty.learnedIn, duty.effect.call, duty.call] : [duty.call];
+export const listCallsOf = (obligation: Obligation): Call[] =>
+  obligation.kind === 'cause'
+    ? [obligation.learnedIn, obligation.effect.call, obligation.call]
+    : [obligation.call];
 
 /** Explains why a replica must have `what`, a phrase such as "that add". */
-export function describeDuty(duty: Duty, { node, sessionName }: Call, what: string): string {
-  const { node: other, at } = duty.call;
-  switch (duty.kind) {
+export function describeObligation(
+  obligation: Obligation,
+  { node, sessionName }: Call,
+  what: string,
+): string {
+  const { node: other, at } = obligation.call;
+  switch (obligation.kind) {
     case 'own':
       return `${node} already had ${what} at ${formatMs(at)}`;
     case 'spread':
@@ -78,7 +84,7 @@ export function describeDuty(duty: Duty, { node, sessionName }: Call, what: stri
       return `${sessionName} has already seen ${what} on ${other}`;
     case 'cause':
       return (
-        `${sessionName} has seen \`${describeRequest(duty.effect.change)}\`, ` +
+        `${sessionName} has seen \`${describeRequest(obligation.effect.change)}\`, ` +
         `which causally depends on ${what}`
       );
   }
