@@ -66,9 +66,7 @@ export class Bounds {
     else fact.set(call.node, { first: call, last: call });
   }
 
-  /**
-   * Returns the reason why this call's answer must reflect the fact, or undefined if it needn't.
-   */
+  /** Returns why this call's answer must reflect the fact, or undefined if it needn't. */
   findObligation(fact: Fact, call: Call): Obligation | undefined {
     const own = fact.get(call.node);
     if (own) return { kind: 'own', call: own.last };

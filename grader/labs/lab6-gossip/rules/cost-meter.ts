@@ -25,7 +25,7 @@ type Add = {
   readonly waitsFor: Set<NodeId> | undefined;
 };
 
-/** The time from an add to a read that either misses it or shows it on the last replica. */
+/** The time from an add until all replicas show it, or until a read that still misses it. */
 export type Delay = {
   readonly add: Add;
   readonly read: EventOf<'return'>;

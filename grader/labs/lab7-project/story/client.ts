@@ -69,9 +69,7 @@ export class Client {
     else if (await this.story.put(node, key, value)) this.#known.set(key, value);
   }
 
-  /**
-   * Like `write`, but always uses `cas` on a store, so at most one of two racing calls succeeds.
-   */
+  /** Like `write`, but always uses `cas` on a store, so that concurrent writes conflict. */
   async compete(node: NodeId, key: Key, value = this.nextValue()): Promise<void> {
     if (this.workload !== 'store') return this.write(node, key, value);
     const expected = this.#known.get(key) ?? null;

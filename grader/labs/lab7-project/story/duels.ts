@@ -115,7 +115,7 @@ export async function healAndRead(
 
 /** Starts the servers and runs the duels. `faults` defaults to all that the program claims. */
 export async function runDuels(client: Client, faults?: readonly Fault[]): Promise<void> {
-  // Four servers expose treating half as a majority, and five expose counting a reply twice.
+  // Four servers catch quorums of exactly half, and five catch replies that are counted twice.
   await runDuelsOn(client, await client.startServers(client.story.dice.pick([3, 4, 5, 5])), faults);
 }
 

@@ -34,7 +34,8 @@ const RESTART: InvolvedState = {
 };
 
 /**
- * Treats the last cited answer as the failure, and traces the latest value that differs from it.
+ * Looks for the value that was lost: the most recent one in the cited calls that differs from the
+ * failing answer.
  */
 export const findStates: FindStates = ({ proving }) => {
   const [failing, ...earlier] = proving.filter(({ event }) => event.type === 'return');

@@ -87,7 +87,7 @@ export async function resumeOlderWrite(stage: Stage): Promise<void> {
   stage.letMajorityTalk([first, third], [second]);
   firstLoss.lift();
   if (story.dice.chance(0.5)) {
-    // A third server adopts the older write, but restarts before it can complete it.
+    // A third server adopts the older write, but its messages with that value are dropped too.
     const loss = story.nemesis.drop({ from: third, where: (message) => carries(message, older) });
     void client.read(third, KEY);
     await story.waitUntil(() => loss.count > 0, 2000);
