@@ -1,4 +1,4 @@
-/** A hand-written run of Raft. */
+/** Builds Raft traces event by event, for testing the rules. */
 import { pack, type NodeId, type Plain } from '#harness';
 import type { Entry, Index, LogCell, Term } from '../../../../labs/lab3-raft/types.ts';
 import type { MonitorFactory, Rule } from '../../../kit/monitor.ts';
@@ -9,7 +9,6 @@ import {
 } from '../../../tests/support/kit/hand-written-run.ts';
 
 type Cells = { readonly [cell: string]: unknown };
-/** Index and term. */
 type LogPosition = readonly [index: Index, term: Term];
 
 /** Most hand-written runs start an election when they need one, not when a timer runs out. */
@@ -17,7 +16,7 @@ const TIMER_RULES: ReadonlySet<string> = new Set(['election-timeout', 'starts-el
 
 export const createEntry = (term: Term, command: Plain): Entry => ({ term, command });
 
-/** A log of these entries, behind a snapshot. */
+/** Creates a log cell whose entries follow the position `behind`. */
 export const createLog = (entries: readonly Entry[], behind: LogPosition = [0, 0]): LogCell => ({
   lastIncludedIndex: behind[0],
   lastIncludedTerm: behind[1],
@@ -29,11 +28,11 @@ export const createVoteRefusal = (term: Term) => ({ term, voteGranted: false });
 export const createAppendSuccess = (term: Term) => ({ term, success: true });
 export const createAppendRefusal = (term: Term) => ({ term, success: false });
 
-/** E4's own monitor: it knows stories in which servers come and go. */
+/** The E4 monitor, which handles membership changes. */
 const membershipMonitors = (): readonly MonitorFactory[] =>
   lab3Rules.monitors.filter((one) => one.rules.includes('counts-by-newest'));
 
-/** The monitors of the parts that everybody does: those of the challenges know other stories. */
+/** The monitors for parts A to D. The challenge monitors assume different scenarios. */
 function basicMonitors(): readonly MonitorFactory[] {
   const challenges = new Set(
     lab3Rules.rules.filter(({ from }) => from.startsWith('E')).map(({ id }) => id),
@@ -45,7 +44,7 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
   readonly #servers: readonly NodeId[];
   readonly #members: readonly NodeId[] | undefined;
 
-  /** All of `all` are started, n1 to n3 unless said; `members`: those that vote at first, in E4. */
+  /** Starts the servers in `all`. For step E4, `members` lists the initial voters. */
   constructor(
     options: { readonly [name: string]: Plain } = {},
     all = ['n1', 'n2', 'n3'],
@@ -55,13 +54,13 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
     super(monitors, options);
     this.#servers = all;
     this.#members = members;
-    // They started long ago: any of them may start an election now.
+    // Backdate the starts, so that any server may begin an election at time 0.
     this.now = -1000;
     for (const node of all) this.start(node);
     this.now = 0;
   }
 
-  /** The rules that were broken, in the order of the rule book, except for the next two kinds. */
+  /** The violated rules in rule book order, excluding opt-in (`onRequest`) and timer rules. */
   get brokenRules(): readonly string[] {
     return this.#findBrokenRules(({ id, onRequest }) => !onRequest && !TIMER_RULES.has(id));
   }
@@ -90,7 +89,7 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
     return this.crash(node).start(node);
   }
 
-  // ---- The wire ----
+  // ---- Messages ----
 
   send(from: NodeId, to: NodeId, message: Plain, forged = false): SentMessage {
     const sent = this.emitSend(from, to, message, forged);
@@ -150,7 +149,7 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
     return this.startProposal(node, command)(value);
   }
 
-  /** A proposal that is answered later. */
+  /** Starts a `propose` call, and returns a function that completes it. */
   startProposal(node: NodeId, command: Plain): (value: object | null) => this {
     const call = this.next();
     const event = { node, life: this.life(node), call, method: 'propose' };
@@ -166,9 +165,9 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
     return this.probe(node, 'restore', { lastIncludedIndex, lastIncludedTerm, data });
   }
 
-  // ---- Right programs at work ----
+  // ---- Common sequences of correct behavior ----
 
-  /** A server is elected by all that are named, and says so to each. */
+  /** Elects `node` with the votes of `voters`, then sends each of them a heartbeat. */
   elect(node: NodeId, term: Term, voters: readonly NodeId[], end: LogPosition = [0, 0]): this {
     this.save(node, { currentTerm: term, votedFor: node });
     for (const voter of voters) {
@@ -181,7 +180,7 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
     return this;
   }
 
-  /** The leader takes commands, and has them on its disk. */
+  /** Has the leader accept and save a command. Returns the new log. */
   proposeAndSave(
     node: NodeId,
     term: Term,
@@ -195,7 +194,7 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
     return longer;
   }
 
-  /** A follower accepts what follows `from` entries, and the leader hears of it. */
+  /** Replicates the entries after index `had` to a follower, and delivers its acknowledgment. */
   replicate(from: NodeId, to: NodeId, term: Term, log: readonly Entry[], had = 0): this {
     const prev: LogPosition = [had, log[had - 1]?.term ?? 0];
     const came = this.deliver(this.append(from, to, term, prev, log.slice(had)));

@@ -1,4 +1,4 @@
-/** The rule book of Lab 3. */
+/** Assembles Lab 3's rule book from the rule texts and the monitors. */
 import type { MonitorFactory, RuleBook } from '../../../kit/monitor.ts';
 import { budgetRules } from './wire/budgets.ts';
 import { clusterRecoversRule } from './progress/cluster-recovers.ts';
@@ -52,13 +52,13 @@ const groups = [
   followsCommitRule,
 ];
 
-/** One monitor: the rules share what they remember, and each event is read once. */
+/** These rules share one monitor, so that each event is processed only once. */
 const raftMonitor: MonitorFactory = {
   rules: groups.flatMap(({ rules }): readonly string[] => rules),
   create: (context) => new TraceReader(new RunFacts(context, groups)),
 };
 
-/** Without the monitors that no lab above watches with. */
+/** The rule book with only the main monitor, for labs that build on Raft. */
 export const raftCoreRules: RuleBook = { rules: ruleTexts, monitors: [raftMonitor] };
 
 export const lab3Rules: RuleBook = {

@@ -1,7 +1,7 @@
 /**
- * The rules of Lab 3, in the order in which violations of one event are said: what a new life has
- * forgotten, what is stale, who should have stepped down; then the rule that says most; Figure 3's
- * properties, which follow from the others, last; progress and thrift after all safety.
+ * Lab 3's rules, in the order used to report several violations by the same event. State lost in a
+ * restart, stale requests and failure to step down come first, then the most specific rules. Figure
+ * 3's properties follow from those, so they come later. Liveness and efficiency come after safety.
  */
 import type { MonitorContext, Rule } from '../../../kit/monitor.ts';
 import { challengeRuleTexts } from './texts/challenges.ts';
@@ -9,7 +9,7 @@ import { commitRuleTexts } from './texts/commit.ts';
 import { electionRuleTexts } from './texts/elections.ts';
 import { logRuleTexts } from './texts/log.ts';
 
-/** Causes before effects. */
+/** Likely causes are listed before their effects. */
 const RULE_ORDER = [
   'wire-format',
   'no-throw',
@@ -29,7 +29,7 @@ const RULE_ORDER = [
   'new-term',
   'candidate-log',
   'leader-votes',
-  // The log: the rule that says most first.
+  // The log, most specific rule first.
   'consistency-check',
   'keeps-later-entries',
   'snapshot-term',
@@ -92,7 +92,7 @@ const RULE_ORDER = [
   'makes-progress',
   'timers-keep-running',
   'cluster-recovers',
-  // Thrift.
+  // Efficiency.
   'snapshot-once',
   'snapshot-when-needed',
   'retries-immediately',
@@ -101,7 +101,7 @@ const RULE_ORDER = [
   'few-messages',
   'few-bytes',
   'log-is-trimmed',
-  // Why a scenario could not be judged.
+  // Rules that explain why a scenario didn't reach the situation it tests.
   'follows-commit',
   'takes-snapshots',
   'leads-until-removed',
@@ -116,10 +116,10 @@ const table = [
 
 export type RuleId = (typeof table)[number]['id'];
 
-/** A rule that has no place in the order does not compile. */
+/** A rule that is missing from `RULE_ORDER` causes a type error here. */
 const placeOf = ({ id }: { readonly id: RuleId }): number => RULE_ORDER.indexOf(id);
 
 export const ruleTexts: readonly Rule[] = table.toSorted((a, b) => placeOf(a) - placeOf(b));
 
-/** What a group of rules knows, and reports: an id that it does not list does not compile. */
+/** The context for a group of rules. Reporting an ID that isn't in `Reported` is a type error. */
 export type RuleContext<Reported extends readonly RuleId[]> = MonitorContext<Reported[number]>;

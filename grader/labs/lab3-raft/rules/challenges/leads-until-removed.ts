@@ -1,4 +1,7 @@
-/** A leader that leaves too early is safe, but keeps stories from their point. */
+/**
+ * Detects a leader that steps down before its own removal is committed. That is safe, but prevents
+ * scenarios from testing the removal.
+ */
 import type { Millis, NodeId, TraceEvent } from '#harness';
 import type { Proposed } from '../../../../../labs/lab3-raft/types.ts';
 import type { Monitor, MonitorContext, MonitorFactory } from '../../../../kit/monitor.ts';
@@ -11,7 +14,7 @@ const RULE = 'leads-until-removed';
 
 type Removal = Proposed & { readonly event: NodeEvent; lastSentAt: Millis };
 
-/** After such an event a leader may be silent: it is stopped, deposed, or done. */
+/** Whether the leader may now stop: it crashed, paused, saw a newer term or applied its removal. */
 function endsDuty(event: TraceEvent, { index, term }: Removal): boolean {
   if (event.type === 'deliver') return (messageTerm(event.message) ?? 0) > term;
   if (event.type === 'probe' && event.name === 'apply')

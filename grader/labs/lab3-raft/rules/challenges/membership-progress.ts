@@ -1,4 +1,7 @@
-/** E4: in calm, members have what their leader accepts, and a change that may be made is made. */
+/**
+ * Checks that, when there are no faults, members apply accepted commands and the leader accepts
+ * valid membership changes (step E4).
+ */
 import { canonical, type Millis } from '#harness';
 import type { Command, Configuration, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -27,7 +30,7 @@ const MAX_WAIT_MS: Millis = 1500;
 export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly trail = new ReplicationTrail();
   readonly #configurations: AppliedConfigurations;
-  /** Since when a leader refuses a change that it could make. */
+  /** The leader's first refusal of each change that it could have accepted. */
   #refusals = new Map<string, NodeEvent>();
 
   constructor(context: Context, facts: RunFacts, configurations: AppliedConfigurations) {
@@ -43,7 +46,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     return this.#configurations.newestConfigurationInLog(this.facts.members ?? [], view);
   }
 
-  /** Nothing has been done to the world since, and nobody knows of a newer term. */
+  /** Whether there have been no faults after `since`, and no running server knows a newer term. */
   #isQuiet(since: Millis, term: Term): boolean {
     const { calmSince, hasCutLinks, nodes } = this.facts.world;
     if (calmSince === undefined || calmSince > since || hasCutLinks) return false;
@@ -60,7 +63,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     this.context.after(MAX_WAIT_MS, () => {
       if (!this.#isQuiet(at, proposed.term) || !server.isUp || server.life !== life) return;
       const now = this.#newest(server);
-      // A server that has left does not lead any more.
+      // A leader that has removed itself no longer has to make progress.
       if (!now.servers.includes(server.id)) return;
       const members = now.servers.filter((id) => servers.includes(id));
       const awake = members
@@ -95,7 +98,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- accepts-permitted-change ----
 
-  /** Perhaps the program compares the change with the first configuration. */
+  /** Returns a hint if the program may be comparing the change with the initial configuration. */
   #recallFirst({ servers }: Configuration): string {
     const first = this.facts.members ?? [];
     if (countDifferences(first, servers) < 2) return '';

@@ -1,4 +1,7 @@
-/** E4: who votes changes by one server at a time, and each uses the newest that is in its log. */
+/**
+ * Checks that membership changes by one server at a time, and that each server uses the newest
+ * configuration in its log (step E4).
+ */
 import type { Millis } from '#harness';
 import type { Configuration, Index, Snapshot, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { Evidence, MonitorFactory } from '../../../../kit/monitor.ts';
@@ -36,7 +39,7 @@ const RULES = [
 ] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** So long, of its own time, a leader may go on after it has applied that it has left. */
+/** How much awake time a leader has to step down after applying its own removal. */
 const MAX_TIME_AFTER_REMOVAL: Millis = ELECTION_TIMEOUT_MIN;
 
 function watch(context: Context, facts: RunFacts): RunWatcher {
@@ -79,10 +82,10 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
   };
 }
 
-/** A snapshot, wherever it is. */
+/** The fields needed from a saved snapshot or an InstallSnapshot request. */
 type SnapshotServers = Pick<Snapshot, 'lastIncludedIndex' | 'servers'>;
 
-/** A leader that has applied a configuration without itself. */
+/** A leader that has applied its own removal. */
 type RemovedLeader = {
   readonly index: Index;
   readonly life: number;
@@ -93,13 +96,16 @@ type RemovedLeader = {
 
 class MembershipRules extends RulesWithFacts<Context, RunFacts> {
   readonly #configurations: AppliedConfigurations;
-  /** What a life has been able to count as committed, with the configurations that it has had. */
+  /**
+   * The highest index that each server could have committed since restarting, under any of its
+   * configurations.
+   */
   readonly #countedCommitted = new Map<
     ServerState,
     { readonly life: number; readonly index: Index }
   >();
   readonly #removedLeaders = new Map<ServerState, RemovedLeader>();
-  /** When a configuration came into a log. */
+  /** The save that added each configuration to a log, by server and index. */
   readonly #arrivals = new Map<string, Evidence>();
 
   constructor(context: Context, facts: RunFacts, configurations: AppliedConfigurations) {
@@ -118,7 +124,10 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- What a leader can know to be committed ----
 
-  /** Acknowledgements count by the configuration; its own log counts as it is in memory. */
+  /**
+   * Updates and returns the highest index that the leader could have committed. Only members of
+   * `configuration` count, and the leader's own copy needn't be saved.
+   */
   #count(server: ServerState, configuration: Configuration): Index {
     const acks = server.knowledge.acksOf(server.leadingTerm);
     const has = (id: string): Index => (id === server.id ? Infinity : (acks.get(id)?.index ?? 0));
@@ -129,7 +138,10 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     return most;
   }
 
-  /** What it could count, what leaders have told it, and what it began with. */
+  /**
+   * Returns the highest index that the server can know to be committed, from acknowledgments, other
+   * leaders or the snapshot it started with.
+   */
   #committedBound(server: ServerState, configuration: Configuration): Index {
     const { knowledge, diskAtStart } = server;
     const counted = this.#count(server, configuration);
@@ -161,7 +173,7 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 
-  /** A server acts as leader of a term. */
+  /** Checks that a new leader has enough votes, and that a removed leader steps down. */
   checkLeader(server: ServerState, term: Term, now: Evidence): void {
     if (server.termsLedInThisLife.has(term)) return this.#checkStepDown(server, term, now);
     if (!server.isLogExact) return;
@@ -214,7 +226,7 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- snapshot-servers ----
 
-  /** On the disk, or sent to another. */
+  /** Checks the member list in a saved or sent snapshot. */
   checkSnapshotServers(
     { id, installedSnapshots }: ServerState,
     { lastIncludedIndex, servers }: SnapshotServers,
@@ -232,11 +244,11 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     this.report('snapshot-servers', id, text, [now]);
   }
 
-  // ---- A leader's log gets a configuration: one-change-at-a-time, own-term-first ----
+  // ---- New configurations: one-change-at-a-time, own-term-first ----
 
   checkSavedChanges({ server, event, firstNew, before }: DurableSave): void {
     const first = this.facts.members ?? [];
-    // Before this configuration arrived, the server counted by the previous one.
+    // Record what the server could have committed under its configuration before this save.
     this.#count(server, this.#configurations.newestConfigurationInLog(first, before.view));
     const { view, leadingTerm } = server;
     for (let index = firstNew ?? Infinity; index <= view.lastIndex; index++) {
@@ -252,7 +264,7 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
   #checkChange(server: ServerState, change: PlacedConfiguration, now: Evidence): void {
     const { id, leadingTerm, view } = server;
     const previous = this.#newest(server, change.index - 1);
-    // The same save may hold a snapshot. What it covers is committed, and has no term in the log.
+    // The same save may include a snapshot, whose entries are committed but no longer in the log.
     const committed = Math.max(this.#committedBound(server, previous), view.base.index);
     const bound = Math.min(committed, change.index - 1);
     const start =

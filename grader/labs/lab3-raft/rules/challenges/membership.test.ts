@@ -11,7 +11,7 @@ import {
 const [n1, n2, n3, n4, n5] = ['n1', 'n2', 'n3', 'n4', 'n5'] as const;
 const ALL = [n1, n2, n3, n4, n5];
 
-/** A configuration, as a command. */
+/** Creates a configuration command. */
 const of = (...servers: readonly NodeId[]) => ({ servers });
 
 /** n1 leads term 1, elected by n2; `x` is on the disks of both, and applied by n1. */
@@ -30,7 +30,7 @@ function led(members: readonly NodeId[] = [n1, n2, n3]): {
   return { run: run.apply(n1, 1, 'x'), log };
 }
 
-/** n1 has the command in its log besides, and these have acknowledged it. */
+/** n1 appends `command`, and the servers in `by` acknowledge it. */
 function taken(command: Entry['command'], by: readonly NodeId[], { run, log } = led()) {
   const longer = run.proposeAndSave(n1, 1, log, command);
   for (const id of by) run.replicate(n1, id, 1, longer, id === n2 ? log.length : 0);
@@ -148,7 +148,7 @@ describe('one-change-at-a-time', () => {
 });
 
 describe('own-term-first', () => {
-  /** n2 leads term 2. */
+  /** n2 wins term 2, appends an entry, optionally commits it, and then starts a change. */
   const next = (log: readonly Entry[], committed: boolean): HandWrittenRaftRun => {
     const { run } = led();
     run.elect(n2, 2, [n3], [1, 1]);
@@ -172,7 +172,7 @@ describe('own-term-first', () => {
 });
 
 describe('leaves-when-removed', () => {
-  /** n1 has applied that it has left, at 1000. */
+  /** n1 applies its own removal at 1000 ms. */
   const left = (): HandWrittenRaftRun =>
     taken(of(n2, n3), [n2, n3]).run.at(1000).apply(n1, 2, of(n2, n3));
 
@@ -209,7 +209,7 @@ describe('leaves-when-removed', () => {
 });
 
 describe('snapshot-servers', () => {
-  /** All have applied the change at 2; n1 has another one at 3, which is not committed. */
+  /** n1 saves a snapshot. It has applied the change at index 2, and the one at 3 is uncommitted. */
   const saves = (lastIncludedIndex: number, servers?: readonly NodeId[]): readonly string[] => {
     const { run, log } = taken(of(n1, n2, n3, n4), [n2, n4]);
     run.apply(n1, 2, of(n1, n2, n3, n4));

@@ -14,7 +14,7 @@ const createRun = (): HandWrittenRaftRun =>
 const askFor = (run: HandWrittenRaftRun, voter: string, lastLogIndex = 0, lastLogTerm = 0) =>
   run.ask('n2', voter, 'PreVote', { term: 3, candidateId: 'n2', lastLogIndex, lastLogTerm });
 
-/** n1 has two entries of term 2. n2, whose log ends there, asks, and n1 would vote for it. */
+/** n1, which has two entries from term 2, grants a pre-vote to n2, whose log ends as given. */
 function promised(lastLogIndex: number, lastLogTerm: number): readonly string[] {
   const log = createLog([createEntry(2, 'x1'), createEntry(2, 'x2')]);
   const run = createRun().save('n1', { currentTerm: 2, log });

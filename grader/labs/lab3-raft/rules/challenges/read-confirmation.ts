@@ -1,4 +1,7 @@
-/** E3: a server answers a read only when nobody else can have been elected before it began. */
+/**
+ * Checks that a server answers a read only after confirming that no other leader was elected before
+ * the read began (step E3).
+ */
 import type { EventOf, NodeId, TraceEvent } from '#harness';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
 import { Rules } from '../../../../kit/rules.ts';
@@ -14,11 +17,11 @@ type Context = RuleContext<typeof RULES>;
 type OpenRead = {
   readonly node: NodeId;
   readonly event: EventOf<'invoke'>;
-  /** The terms of the requests that its server has sent since it began, by call. */
+  /** The term of each request that the server has sent since the read began, by call number. */
   readonly requests: Map<number, number>;
-  /** Its server, and those that have answered such a request without a newer term. */
+  /** The server itself, and the peers that have replied to one of `requests` with the same term. */
   readonly confirmers: Set<NodeId>;
-  /** The configurations that its server has had since it began. It may count by any of them. */
+  /** The server's configurations since the read began. Confirmation under any of them is enough. */
   readonly configurations: (readonly NodeId[])[];
 };
 

@@ -1,4 +1,4 @@
-/** E3: reads that are fresh, though nothing is written for them. */
+/** Checks that reads, which bypass the log, finish in time and are never stale (step E3). */
 import type { EventOf, NodeId, Plain, TraceEvent } from '#harness';
 import { isFromLeader, parseReply, parseRequest } from '../../story/wire.ts';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
@@ -11,18 +11,18 @@ import { ELECTION_TIMEOUT_MAX } from '../wire/wire.ts';
 const RULES = ['read-ends', 'read-is-answered', 'read-is-fresh'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** What a read may take; a disk and a processor may add to it. */
+/** The time limit for a read, including a margin for disk and processing delays. */
 const MAX_READ_MS = ELECTION_TIMEOUT_MAX + 200;
 
 type AppliedEntry = { readonly index: number; readonly event: EventOf<'probe'> };
 type OpenRead = {
   readonly node: NodeId;
   readonly event: EventOf<'invoke'>;
-  /** The furthest that any service had come when it began: that was committed. */
+  /** The highest entry that any server had applied when the read began, which must be committed. */
   readonly known: AppliedEntry | undefined;
-  /** It leads in calm, and has applied something of its own term. */
+  /** Whether there were no faults and the server had applied an entry from the term it leads. */
   readonly mustAnswer: boolean;
-  /** Requests that left its server since it began, and what was answered to that server. */
+  /** The call numbers of the requests that the server has sent since the read began. */
   readonly requests: Set<number>;
   readonly replies: string[];
 };
@@ -31,7 +31,7 @@ class ReadRules extends Rules<Context> implements Monitor {
   #lastApplied: AppliedEntry | undefined;
   readonly #open = new Map<number, OpenRead>();
   readonly #lives = new Map<NodeId, number>();
-  /** The servers that have applied a proposal of their own in this life, since the calm. */
+  /** The servers that have applied a proposal they accepted in this term and calm period. */
   readonly #proven = new Map<NodeId, number>();
   readonly #accepted = new Map<NodeId, number>();
   #term = 0;
@@ -58,7 +58,7 @@ class ReadRules extends Rules<Context> implements Monitor {
     this.#forgetLeaders();
   }
 
-  /** A paused server ends no call. */
+  /** Stops tracking a paused server's reads, since it can't finish them. */
   #excuse(node: NodeId): void {
     for (const [call, read] of this.#open) if (read.node === node) this.#open.delete(call);
   }
@@ -68,7 +68,7 @@ class ReadRules extends Rules<Context> implements Monitor {
     this.#accepted.clear();
   }
 
-  /** A candidate may depose the former leader. */
+  /** Tracks outgoing requests. One with a newer term may depose the current leader. */
   #sent({ node, message }: EventOf<'send'>): void {
     const request = parseRequest(message);
     for (const read of this.#open.values())
@@ -159,7 +159,7 @@ class ReadRules extends Rules<Context> implements Monitor {
     this.report('read-is-fresh', node, text, proof);
   }
 
-  /** A service that applies entries promptly hides an index that is too low. */
+  /** Checks the read index itself, because the state can be fresh even if the index is too low. */
   #checkIndex(read: OpenRead, known: AppliedEntry, event: EventOf<'return'>): void {
     const { index = Infinity } = event.value as { readonly index?: number };
     if (index >= known.index) return;

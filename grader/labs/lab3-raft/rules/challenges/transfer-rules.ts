@@ -1,4 +1,4 @@
-/** E2: handing over the leadership. */
+/** Checks leadership transfer (step E2). */
 import type { EventOf, Millis, NodeId, Plain, TraceEvent } from '#harness';
 import { isFromLeader, messageTerm } from '../../story/wire.ts';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
@@ -10,12 +10,12 @@ import { ELECTION_TIMEOUT_MAX, ELECTION_TIMEOUT_MIN, HEARTBEAT_INTERVAL } from '
 const RULES = ['hands-over', 'pauses-during-transfer', 'leads-on-after-failed-transfer'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** Before anybody would stand of itself. */
+/** A transfer must finish before a follower's election timeout could expire. */
 const MAX_TRANSFER_MS = ELECTION_TIMEOUT_MIN;
-/** After so long a transfer has failed; a disk may take a little more. */
+/** The time after which a transfer has failed, including a margin for disk delays. */
 const TRANSFER_TIMEOUT = ELECTION_TIMEOUT_MAX + 50;
 
-/** How far a transfer has come, and what to ask if it ends there. */
+/** The hint to show for each stage at which a transfer can get stuck. */
 const STAGES = {
   asked: "It hasn't sent TimeoutNow. When does it check the successor's matchIndex?",
   TimeoutNow:
@@ -36,11 +36,11 @@ type Transfer = {
   readonly life: number;
   readonly to: NodeId;
   readonly at: Millis;
-  /** The term that is handed over. */
+  /** The outgoing leader's term. */
   readonly term: number;
   /** When each TimeoutNow call without a prompt reply was sent, by call number. */
   readonly unanswered: Map<Plain | undefined, Millis>;
-  /** TimeoutNow, or the last request with which the successor has followed it. */
+  /** The latest step: the leader's TimeoutNow, or the successor's last request after that. */
   stage?: keyof typeof STAGES;
 };
 
@@ -63,12 +63,12 @@ function recordReply({ from, unanswered }: Transfer, event: EventOf<'deliver'>):
 }
 
 class TransferRules extends Rules<Context> implements Monitor {
-  /** The leader and its term, as the wire shows them. */
+  /** The newest leader and its term, inferred from the messages sent. */
   #leader: { node: NodeId; life: number; term: number } | undefined;
   /** The last term that each server has led. */
   readonly #ledTerms = new Map<NodeId, number>();
   #transfer: Transfer | undefined;
-  /** When each server was last asked to hand over, and the term that it led then. */
+  /** When `transferLeadership` was last called on each server, and the term that it led then. */
   readonly #lastRequests = new Map<NodeId, { at: Millis; readonly term: number | undefined }>();
   #calm = false;
 
@@ -83,7 +83,7 @@ class TransferRules extends Rules<Context> implements Monitor {
     if (event.type === 'invoke' && event.method === 'transferLeadership') this.#begins(event);
   }
 
-  /** The timer that ends a transfer has waited for the end of the pause. */
+  /** Restarts the transfer's time window, because its timer couldn't fire during the pause. */
   #resumed({ node, at }: EventOf<'resume'>): void {
     const request = this.#lastRequests.get(node);
     if (request) request.at = at;
@@ -107,7 +107,7 @@ class TransferRules extends Rules<Context> implements Monitor {
     const earlier = this.#lastRequests.get(node);
     this.#lastRequests.set(node, { at, term });
     if (!leader || term === undefined || typeof to !== 'string') return;
-    // The contract leaves open what a second request does to a transfer that has not ended.
+    // The contract doesn't specify what a second call does to a transfer in progress.
     if (earlier && (earlier.term ?? term) === term && at - earlier.at <= 2 * TRANSFER_TIMEOUT) {
       this.#transfer = undefined;
       return;

@@ -1,4 +1,4 @@
-/** That a leader sends to all: immediately after its election, and then regularly (§5.2). */
+/** Checks that a leader sends heartbeats right after its election, and then regularly (§5.2). */
 import type { Millis, NodeId } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -15,21 +15,21 @@ import { HEARTBEAT_INTERVAL } from '../wire/wire.ts';
 const RULES = ['sends-heartbeats'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** A leader that sends nothing for so long has let its followers wait. */
+/** How long a leader may go without sending anything to a follower. */
 const MAX_SILENCE = 3 * HEARTBEAT_INTERVAL;
-/** A new leader that has sent nothing for so long waits for its first heartbeat. */
+/** A new leader that stays silent this long is probably waiting for its heartbeat timer. */
 const MAX_FIRST_HEARTBEAT_DELAY = 0.6 * HEARTBEAT_INTERVAL;
-/** A leader that a majority has answered within this time has no reason to give up. */
+/** A leader has no reason to step down if a majority has replied within this time. */
 const RECENT_REPLY_TIME = 2 * HEARTBEAT_INTERVAL;
-/** A vote that comes later may find a candidate that is about to ask again. */
+/** If winning takes longer than this, the candidate may be about to start a new election. */
 const RECENT_CAMPAIGN_TIME = 4 * HEARTBEAT_INTERVAL;
 
-/** A sleep between two heartbeats that began on a slow clock may last so long. */
+/** How long a sleep between heartbeats may last if it began while the clock was slow. */
 const MAX_EARLIER_SLEEP = 10 * HEARTBEAT_INTERVAL;
 
-/** A time, and how much of its own time the server had had by then. */
+/** A simulation time, and the server's `awakeTime` at that point. */
 type ServerMoment = { readonly at: Millis; readonly awakeTime: Millis };
-/** `hadMajority`: a majority had just answered, so that nothing spoke for giving up. */
+/** `hadMajority`: a majority had recently replied, so the leader had no reason to step down. */
 type LastSentRequest = ServerMoment & {
   readonly request: SentRequest;
   readonly hadMajority: boolean;
@@ -51,15 +51,15 @@ class Leadership {
     this.term = term;
   }
 
-  /** It is up, and knows of no newer term. */
+  /** Whether the server is running, hasn't restarted, and hasn't heard of a newer term. */
   get hasContinued(): boolean {
     const { server, life, term } = this;
     return server.isAwake && server.life === life && server.newestHeardTerm <= term;
   }
 
   /**
-   * Its own time since then, as its clock measures it at the slowest. After a long pause it is 0:
-   * for all that it knows, nobody has answered for so long, and it may give up.
+   * Returns the server's awake time since the given moment, at its slowest clock rate. Returns 0
+   * after a long pause, because a leader that has seen no replies for that long may step down.
    */
   ownTimeSince({ at, awakeTime }: ServerMoment, now: Millis): Millis {
     const own = this.server.awakeTime(now) - awakeTime;
@@ -75,7 +75,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
   const rules = new HeartbeatRules(context, facts);
   return {
     onRequest: (request, server) => {
-      // Nobody knows who must be sent to where servers come and go.
+      // If membership can change, this rule can't tell which servers need heartbeats.
       if (facts.members) return;
       if (request.method !== 'RequestVote') rules.recordSentRequest(request, server);
       else if (!server.campaigns.has(request.args.term))
@@ -117,7 +117,7 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     reign.lastSentTo.set(to, { at, awakeTime: server.awakeTime(at), request, hadMajority });
   }
 
-  /** A leader whose last request was answered has nothing to wait for. */
+  /** Checks the gap between a follower's reply and the leader's next request to that follower. */
   #checkInterval(reign: Leadership, request: SentRequest): void {
     const { from, to, at } = request;
     const last = reign.lastSentTo.get(to);
@@ -178,9 +178,9 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     });
   }
 
-  // ---- While it leads ----
+  // ---- During the term ----
 
-  /** A server starts an election or a pre-vote. Has the leader sent it no heartbeats? */
+  /** Blames the leader if `by` starts an election or a pre-vote because heartbeats have stopped. */
   checkNeedlessCampaign(by: ServerState, newTerm: Term, now: Evidence, what: string): void {
     const { at } = now;
     const reign = this.#leadership;
@@ -201,7 +201,7 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     this.report('sends-heartbeats', server.id, text, [citeRequest(last.request), ...refused, now]);
   }
 
-  /** What the leader did instead, and which reply is missing. Begins with a space. */
+  /** Describes the silent leader's other activity and missing replies. Begins with a space. */
   #describeSilence({ server, lastSentTo, lastReplyFrom }: Leadership, since: Millis): string {
     const sent = [...lastSentTo].filter(([, { at }]) => at > since).map(([to]) => to);
     const proposal = this.#lastProposal;

@@ -1,4 +1,7 @@
-/** That a server without a leader does not wait for ever: only three things reset its timer. */
+/**
+ * Checks that a server without a leader starts an election in time. Figure 2 resets the timer only
+ * on hearing from the leader, granting a vote or starting an election.
+ */
 import type { Millis } from '#harness';
 
 import type { RuleContext } from '../rule-texts.ts';
@@ -16,10 +19,10 @@ import { LONGEST_TIMEOUT, MAX_WAIT } from '../wire/wire.ts';
 const RULES = ['starts-election'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** The last event of a life that may have reset its timer, and the last request since then. */
+/** The last event that may have reset the election timer, and the last request that didn't. */
 type Wait = ServerMoment & {
   readonly life: number;
-  /** Missing for the start of the life. */
+  /** Undefined if the wait began when the server started. */
   readonly event?: NodeEvent;
   readonly text: string;
   refused?: DeliveredRequest | undefined;
@@ -66,12 +69,12 @@ class StartsElectionRule extends RulesWithFacts<Context, RunFacts> {
         : { at: server.startedAt, awake: server.awakeAtStart, life: server.life, text: 'starts' };
     if (wait !== known) this.#waits.set(server, wait);
     if (at - wait.at <= MAX_WAIT) return wait;
-    // Where servers come and go, only members must start elections.
+    // If membership can change, only current members have to start elections.
     const { members } = this.facts;
     if (members && !findNewestServers(server.disk, members).includes(server.id)) return wait;
     const since = findLastReset(server, wait);
     if (!since) return wait;
-    // A sleep that began on a slow clock stays long, even if the clock is correct again.
+    // A sleep that began on a slow clock isn't shortened when the clock is corrected.
     const slowest = server.clock.slowestSince(server.startedAt);
     if ((server.awakeTime(at) - since.awake) * slowest > MAX_WAIT) this.#report(server, since, at);
     return wait;
@@ -102,7 +105,10 @@ class StartsElectionRule extends RulesWithFacts<Context, RunFacts> {
   }
 }
 
-/** Also counts pre-votes, and the end of a leadership. Undefined if it may still lead. */
+/**
+ * Finds the last timer reset, including pre-votes, transfers and stepping down. Returns undefined
+ * if the server may still be the leader.
+ */
 function findLastReset(server: ServerState, wait: Wait): Wait | undefined {
   const { leadingTerm, receivedTerms, challenges, campaigns } = server;
   let last = wait;

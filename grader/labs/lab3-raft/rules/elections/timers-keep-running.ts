@@ -29,7 +29,7 @@ function watch(context: RuleContext<typeof RULES>, facts: RunFacts): RunWatcher 
     const { id, clock, startedAt, disk } = server;
     const [last, now] = [findLastActivity(server), context.now()];
     if (!server.isUp || now - last.at <= MAX_SILENCE) return;
-    // A sleep that began on a slow clock stays long after the clock is corrected.
+    // A sleep that began on a slow clock isn't shortened when the clock is corrected.
     if ((server.awakeTime(now) - last.awake) * clock.slowestSince(startedAt) <= MAX_SILENCE) return;
     if (facts.members && !findNewestServers(disk, facts.members).includes(id)) return;
     const text =

@@ -10,7 +10,7 @@ import {
 const lead = (): HandWrittenRaftRun => new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
 
 describe('election-timeout', () => {
-  /** Stands so long after it sent, or heard, the last heartbeat of term 1. */
+  /** Has `node` start an election `after` ms later. Returns the violated timer rules. */
   const stands = (node: string, after: number, run = beats(lead(), 1000)): readonly string[] => {
     run.at(run.now + after).requestVote(node, node === 'n1' ? 'n3' : 'n1', 2);
     return run.brokenTimerRules;
@@ -117,7 +117,7 @@ describe('what resets the election timer', () => {
 });
 
 describe('starts-election', () => {
-  /** n2 has heard its leader at 0, and refuses a vote at this time. */
+  /** n2 hears from its leader at time 0, and refuses a vote at time `at`. */
   const refusesAt = (at: number, run = lead()): readonly string[] =>
     run.at(at).exchange(run.ask('n3', 'n2', 'RequestVote', vote, true), createVoteRefusal(2))
       .brokenTimerRules;
@@ -135,7 +135,7 @@ describe('starts-election', () => {
     const skew = { type: 'fault', id: 's1', text: 'slow', nodes: ['n2'], rate: 0.2 } as const;
     const slow = lead().emit({ ...skew, phase: 'begin' });
     expect(refusesAt(3000, slow.at(10).emit({ ...skew, phase: 'end' }))).toEqual([]);
-    // The timer may have been set in the moment in which the clock became correct.
+    // The timer may have been set at the same instant that the clock was corrected.
     const atOnce = lead().emit({ ...skew, phase: 'begin' });
     expect(refusesAt(3000, atOnce.at(0).emit({ ...skew, phase: 'end' }))).toEqual([]);
     const asking = lead().at(900);

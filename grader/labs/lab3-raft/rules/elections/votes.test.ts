@@ -9,7 +9,7 @@ import {
   createAppendSuccess,
 } from '../hand-written-run.ts';
 
-/** n2 has voted for n1 in term 1, and it is on its disk. */
+/** Returns a run in which n2 has saved and sent a vote for n1 in term 1. */
 const voted = (): HandWrittenRaftRun => {
   const run = new HandWrittenRaftRun();
   const came = run.deliver(run.requestVote('n1', 'n2', 1));
@@ -122,7 +122,7 @@ describe('vote-durable, term-durable', () => {
   });
 });
 
-/** n2 leads term 2; it has entries of terms 1 and 2, and the others have the first alone. */
+/** n2 leads term 2 and has one entry each from terms 1 and 2. The others have only the first. */
 function withLog(): HandWrittenRaftRun {
   const run = new HandWrittenRaftRun().elect('n2', 1, ['n1', 'n3']);
   const log = run.proposeAndSave('n2', 1, [], 'x1');

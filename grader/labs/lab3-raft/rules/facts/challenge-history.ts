@@ -1,13 +1,13 @@
-/** What one life has sent and received in part E, as far as the other rules must know it. */
+/** Tracks a server's PreVote and TimeoutNow messages (part E), which other rules must allow for. */
 import type { EventOf, Millis, NodeId, Plain, RpcMessage } from '#harness';
 import type { Term } from '../../../../../labs/lab3-raft/types.ts';
 import { isFields } from '../../../../kit/values.ts';
 import type { NodeEvent } from './requests.ts';
 
-/** A time, and how much of its own time the server had had by then. */
+/** A simulation time, and the server's `awakeTime` at that point. */
 export type ServerMoment = { readonly at: Millis; readonly awake: Millis };
 
-/** The moment of an event that a proof may cite. */
+/** A `ServerMoment` with its event, so that a proof can cite it. */
 export type EventMoment = ServerMoment & { readonly event: NodeEvent };
 
 type TermMessage = EventMoment & { readonly term: Term; readonly from: NodeId };
@@ -29,21 +29,21 @@ function parseChallengeMessage(message: Plain): ChallengeMessage | undefined {
 }
 
 export class ChallengeHistory {
-  /** The last pre-vote that it asked for. */
+  /** The server's most recent PreVote request. */
   preVote: (EventMoment & { readonly term: Term }) | undefined;
-  /** The first refusal of a pre-vote that carried the highest term of all refusals. */
+  /** The pre-vote refusal with the highest term. If several have that term, the first one. */
   refusal: TermMessage | undefined;
   lastRefuser: NodeId | undefined;
-  /** When it was last asked for a pre-vote. */
+  /** When the server last received a PreVote request. */
   lastAskedAt: Millis | undefined;
-  /** The last TimeoutNow that arrived, and the terms of all of them. */
+  /** The last TimeoutNow request received. */
   timeoutNow: TermMessage | undefined;
   readonly timeoutNowTerms = new Set<Term>();
-  /** The last of these messages that may have reset its election timer. */
+  /** The last PreVote or TimeoutNow message that may have reset the election timer. */
   possibleReset: EventMoment | undefined;
-  /** When it was last asked to hand over. */
+  /** When `transferLeadership` was last called. */
   transfer: ServerMoment | undefined;
-  /** The highest term that it may have adopted from one of these messages. */
+  /** The highest term that the server may have adopted from a PreVote or TimeoutNow message. */
   newestTerm: Term = 0;
 
   recordSent(event: EventOf<'send'>, awake: Millis): void {

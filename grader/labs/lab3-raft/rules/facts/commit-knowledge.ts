@@ -1,6 +1,7 @@
 /**
- * What a life can know to be committed: an upper bound, for a lucky guess is a guess. It knows by
- * its disk when it starts, by what leaders have told it, and by what was acknowledged to it.
+ * Computes the highest index that a server can know to be committed, from the snapshot it started
+ * with and the leaders' requests and acknowledgments it has received since. Committing beyond that
+ * index is a bug, even if the entry happens to be committed.
  */
 import type { Millis, NodeId } from '#harness';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
@@ -8,37 +9,37 @@ import type { LogView, Position } from './server-disk.ts';
 import { majorityIndexOf } from './majority-index.ts';
 import type { DeliveredRequest, NodeEvent } from './requests.ts';
 
-/** What was heard of a term's leader. */
+/** What the server has learned from one term's leader. */
 type LeaderClaims = {
-  /** The highest leaderCommit, and its delivery. */
+  /** The highest commit index that the leader has announced. `event` is that request's delivery. */
   commit: Index;
   event: NodeEvent | undefined;
   /** The last entry that is known to agree with the leader's log. */
   matched: Index;
-  /** Requests whose match is not yet decided. */
+  /** AppendEntries requests that the server has neither accepted nor refused yet. */
   readonly undecided: Set<DeliveredRequest>;
 };
 
-/** An acknowledgement that was heard. */
+/** A follower's acknowledgment of entries up to `index`, as received by the leader. */
 export type Acknowledgement = {
   readonly index: Index;
   readonly at: Millis;
   readonly event: NodeEvent;
 };
 
-/** What a count of replicas comes to, for the leader of a term. */
+/** The highest index that a leader knows to be on a majority of servers, counted in two ways. */
 export type MajorityIndexes = {
-  /** Up to where a majority has the log, this server's durable part among it. */
+  /** Counts the leader's own copy of an entry only if it is on disk. */
   readonly replicated: Index;
-  /** The same, if what the server has in memory alone counted too. */
+  /** Also counts the leader's unsaved entries. */
   readonly inMemory: Index;
 };
 
 export class CommitKnowledge {
-  /** Known to be committed, whatever comes. */
+  /** The highest index known to be committed. Never decreases. */
   committed: Index;
   readonly #claimsByTerm = new Map<Term, LeaderClaims>();
-  /** Its terms, in order. */
+  /** The keys of `#claimsByTerm`, in ascending order. */
   #terms: readonly Term[] = [];
   readonly #acks = new Map<Term, Map<NodeId, Acknowledgement>>();
 
@@ -56,7 +57,8 @@ export class CommitKnowledge {
   }
 
   /**
-   * A request came. A leaderCommit is true, however late it is; a match is decided at the answer.
+   * Records an incoming request. Its leaderCommit is valid even if the request is stale. The reply
+   * will show whether the logs match (see `resolveRequest`).
    */
   receiveRequest(delivery: DeliveredRequest): void {
     const { request, isStale, event } = delivery;
@@ -75,7 +77,7 @@ export class CommitKnowledge {
     } else if (!isStale) this.committed = Math.max(this.committed, commit);
   }
 
-  /** `success`: it agrees up to the last entry sent. `refused`: it does not. Else nobody knows. */
+  /** Records the server's reply. Success proves that the logs match up to the last entry sent. */
   resolveRequest(delivery: DeliveredRequest, outcome: 'success' | 'refused' | 'unsure'): void {
     const { request } = delivery;
     if (request.method !== 'AppendEntries' || outcome === 'unsure') return;
@@ -85,8 +87,8 @@ export class CommitKnowledge {
   }
 
   /**
-   * A success came for a request of this term, which this life leads. Returns whether it says more
-   * than was known.
+   * Records an acknowledgment that this server received as leader of `term`. Returns whether it is
+   * the highest one from `peer` so far.
    */
   recordAck(term: Term, peer: NodeId, index: Index, event: NodeEvent): boolean {
     let acks = this.#acks.get(term);
@@ -110,8 +112,8 @@ export class CommitKnowledge {
   }
 
   /**
-   * A leader learns that a majority has an entry of its term. Its own copy counts when it is on the
-   * disk.
+   * Advances `committed` if the leader knows that a majority has an entry from its term. The
+   * leader's own copy counts only once it is on disk.
    */
   updateCommitted(
     term: Term,
@@ -127,7 +129,7 @@ export class CommitKnowledge {
     if (index > this.committed && termAt(index) === term) this.committed = index;
   }
 
-  /** What was told: the highest leaderCommit, whatever agrees. */
+  /** The highest commit index announced by any leader, whether or not the logs match. */
   get highestClaim(): Pick<LeaderClaims, 'commit' | 'event'> {
     let highest: LeaderClaims | undefined;
     for (const claims of this.#claimsByTerm.values())
@@ -136,8 +138,9 @@ export class CommitKnowledge {
   }
 
   /**
-   * Up to where it may hold for committed what it has: min(leaderCommit, last entry that agrees),
-   * over all that was told up to each term. `plausible`: what is not answered yet may agree.
+   * Returns the highest index that the server may treat as committed. Each term allows min(highest
+   * leaderCommit up to that term, last matching entry). An unanswered request counts as a match if
+   * `plausible` returns true for it.
    */
   committedBound(plausible: (delivery: DeliveredRequest) => boolean): Index {
     let commit = 0;

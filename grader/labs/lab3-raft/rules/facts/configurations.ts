@@ -1,10 +1,10 @@
-/** E4: which configuration stands in a log, and what is a majority of it. */
+/** Finds the cluster configuration in a log and computes its majorities (step E4). */
 import type { NodeId, Plain } from '#harness';
 import { isFields } from '../../../../kit/values.ts';
 import type { Command, Configuration, Index } from '../../../../../labs/lab3-raft/types.ts';
 import type { LogView, ServerDisk } from './server-disk.ts';
 
-/** A configuration, and where it stands; the first one stands at 0. */
+/** A configuration and its log index. The initial configuration has index 0. */
 export type PlacedConfiguration = Configuration & { readonly index: Index };
 
 export function isConfiguration(command: Command): command is Configuration {
@@ -22,7 +22,7 @@ export const findNewestServers = (
   snapshot?.servers ??
   first;
 
-/** How many servers are in one of two sets, and not in the other. */
+/** Counts the servers that appear in exactly one of the two lists. */
 export function countDifferences(one: readonly NodeId[], other: readonly NodeId[]): number {
   const [a, b] = [new Set(one), new Set(other)];
   return [...a].filter((id) => !b.has(id)).length + [...b].filter((id) => !a.has(id)).length;
@@ -31,17 +31,20 @@ export function countDifferences(one: readonly NodeId[], other: readonly NodeId[
 export const majoritySize = ({ servers }: Configuration): number =>
   Math.floor(servers.length / 2) + 1;
 
-/** The index that a majority has reached, of the servers of a configuration alone. */
+/** Returns the highest index reached by a majority of the configuration's members. */
 export function majorityIndex(configuration: Configuration, of: (id: NodeId) => Index): Index {
   const indexes = configuration.servers.map(of).toSorted((a, b) => b - a);
   return indexes[majoritySize(configuration) - 1] ?? 0;
 }
 
-/** 'n1, n2, n3 (entry 6)'. */
+/** Formats a configuration, for example as 'n1, n2, n3 (entry 6)'. */
 export const describeConfiguration = ({ servers, index }: PlacedConfiguration): string =>
   `${servers.join(', ')} (${index === 0 ? 'the first configuration' : `entry ${index}`})`;
 
-/** If a leader's snapshot may have brought this configuration to a server. Begins with a space. */
+/**
+ * Returns a hint (with a leading space) if the configuration may have come from a leader's
+ * snapshot.
+ */
 export function describeInstalled(
   installed: ReadonlySet<Index>,
   { index }: PlacedConfiguration,
@@ -54,7 +57,10 @@ export function describeInstalled(
   );
 }
 
-/** The configurations of a run. What is covered by a snapshot has been applied somewhere. */
+/**
+ * The configurations applied during a run. These include every configuration that a snapshot
+ * covers, since snapshots contain only applied entries.
+ */
 export class AppliedConfigurations {
   readonly #applied: PlacedConfiguration[] = [];
 
@@ -62,13 +68,13 @@ export class AppliedConfigurations {
     if (!this.#applied.some((one) => one.index === index)) this.#applied.push({ servers, index });
   }
 
-  /** The one that was valid at an index that has been applied. */
+  /** Returns the configuration in effect at `index`, which some server must have applied. */
   validAt(first: readonly NodeId[], index: Index): PlacedConfiguration {
     const applied = this.#applied.filter((one) => one.index <= index);
     return applied.toSorted((a, b) => b.index - a.index)[0] ?? { servers: first, index: 0 };
   }
 
-  /** The newest up to an index in a log that began with the first one. */
+  /** Returns the log's newest configuration up to `upTo`. `first` is the initial membership. */
   newestConfigurationInLog(
     first: readonly NodeId[],
     view: LogView,

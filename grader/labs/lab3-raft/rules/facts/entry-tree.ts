@@ -1,6 +1,4 @@
-/**
- * All entries that anybody has shown, and what became of them: the world's truth, not a server's.
- */
+/** The grader's global view of every log entry seen in a run, and of which ones are committed. */
 import type { Millis, NodeId, Plain } from '#harness';
 import type { Entry, Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import { isDeepEqual } from '../../../../kit/values.ts';
@@ -8,21 +6,24 @@ import { majorityIndexOf } from './majority-index.ts';
 import type { NodeEvent } from './requests.ts';
 import type { Position } from './server-disk.ts';
 
-/** An entry, as it was seen first. */
+/** A log entry, and the event in which it first appeared. */
 export type ObservedEntry = {
   readonly index: Index;
   readonly term: Term;
   readonly command: Plain;
-  /** The term of the entry before it; unknown after `propose`, until somebody shows it. */
+  /** The previous entry's term. Unknown until this entry is saved or sent. */
   previous: Term | undefined;
   readonly event: NodeEvent;
   readonly how: 'saved' | 'sent' | 'accepted';
 };
 
-/** What a sighting is to the tree: new, or known, or in contradiction to what was seen before. */
+/**
+ * How an entry compares with those seen so far. It conflicts with one at the same index and term if
+ * the command differs (`other-command`) or the previous entry's term does (`other-past`).
+ */
 export type EntryVerdict = 'new' | 'known' | 'other-command' | 'other-past';
 
-/** Entries by index and term: a tree, for each names the one before it. */
+/** Stores entries by index and term. Each refers to its predecessor, so they form a tree. */
 export class EntryTree {
   readonly #byIndex: ObservedEntry[][] = [];
 
@@ -39,7 +40,7 @@ export class EntryTree {
     return this.#byIndex[index] ?? [];
   }
 
-  /** `previous`: the term of the entry before it, where that is shown. */
+  /** Compares an entry with the recorded one. `previous` is the previous entry's term, if known. */
   compare(index: Index, { term, command }: Entry, previous: Term | undefined): EntryVerdict {
     const known = this.#findAt(index, term);
     if (!known) return 'new';
@@ -61,14 +62,14 @@ export class EntryTree {
   }
 }
 
-/** An entry that is committed, and the term in which it was. */
+/** A committed entry. `term` is the entry's own term, and `by` is the term it was committed in. */
 export type CommittedEntry = { readonly term: Term; readonly by: Term; readonly at: Millis };
 
-/** What is committed, by what is on the disks: nobody in the world knows it yet. */
+/** The entries that are committed according to the disks, even if no server knows it yet. */
 export class CommittedPrefix {
   readonly #tree: EntryTree;
   readonly #entries: (CommittedEntry | undefined)[] = [];
-  /** By term: who has accepted its entries, up to where. */
+  /** For each term, the highest index that each server accepted in that term. */
   readonly #accepted = new Map<Term, Map<NodeId, Index>>();
 
   constructor(tree: EntryTree) {
@@ -83,7 +84,7 @@ export class CommittedPrefix {
     return this.#entries[index];
   }
 
-  /** The last entry that was committed in a term before this one. */
+  /** Returns the last entry that was committed before `term`. */
   lastBefore(term: Term): Position | undefined {
     for (let index = this.lastIndex; index > 0; index--) {
       const one = this.#entries[index];
@@ -92,7 +93,7 @@ export class CommittedPrefix {
     return undefined;
   }
 
-  /** Somebody has an entry of this very term on the disk, in this term, and all before it. */
+  /** Records that `node`, while in `term`, has saved the log up to an entry from that term. */
   recordAccepted(term: Term, node: NodeId, index: Index, servers: number, at: Millis): void {
     let all = this.#accepted.get(term);
     if (!all) this.#accepted.set(term, (all = new Map()));
@@ -103,7 +104,7 @@ export class CommittedPrefix {
     if (most > this.lastIndex) this.recordCommitted({ index: most, term }, term, at);
   }
 
-  /** An entry is committed, and so is all before it. */
+  /** Marks an entry and all its predecessors as committed. */
   recordCommitted(position: Position, by: Term, at: Millis): void {
     let { index } = position;
     let term: Term | undefined = position.term;

@@ -4,7 +4,7 @@ import { cite } from '../../../../kit/values.ts';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { DeliveredReply } from './run-watcher.ts';
 
-/** The last success that each leader has received from each follower: what nextIndex comes from. */
+/** Tracks each follower's last successful AppendEntries reply, which determines nextIndex. */
 export class LastSuccesses {
   /** By leader, then by follower. */
   readonly #successes = new Map<NodeId, Map<NodeId, DeliveredReply>>();
@@ -17,7 +17,7 @@ export class LastSuccesses {
     byFollower.set(from, delivered);
   }
 
-  /** The last success that a leader has received in a term, and the last entry that it proves. */
+  /** Returns the last success's arrival time and acknowledged index, if it was in `term`. */
   find(leader: NodeId, follower: NodeId, term: Term): { at: Millis; index: Index } | undefined {
     const success = this.#successes.get(leader)?.get(follower);
     if (success?.request.method !== 'AppendEntries') return undefined;
@@ -25,7 +25,7 @@ export class LastSuccesses {
     return asked === term ? { at: success.at, index: prevLogIndex + entries.length } : undefined;
   }
 
-  /** The success that told a leader that this follower has entries up to an index, and no more. */
+  /** Cites the follower's last success, if it acknowledged entries up to exactly `index`. */
   prove(leader: NodeId, follower: NodeId, index: Index): Evidence[] {
     const success = this.#successes.get(leader)?.get(follower);
     if (success?.request.method !== 'AppendEntries') return [];

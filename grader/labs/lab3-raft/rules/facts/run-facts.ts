@@ -1,6 +1,4 @@
-/**
- * What the rules must remember of a run. `trace-reader.ts` reads the events, and tells the rules.
- */
+/** The state that the rules share during a run. `trace-reader.ts` keeps it up to date. */
 import type { Millis, NodeId } from '#harness';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import { WorldFacts } from '../../../../kit/facts.ts';
@@ -18,9 +16,9 @@ export class RunFacts {
   readonly world = new WorldFacts((id) => new ServerState(id));
   readonly minority = new Minority();
   readonly watchers: Watchers<RunWatcher>;
-  /** All servers of the cluster, by name: puppets too. */
+  /** The IDs of all servers in the cluster, including puppets. */
   serverNames: readonly NodeId[] = [];
-  /** Those that vote at first, where that may change: nobody knows then what a majority is. */
+  /** The initial voters. Set only if membership can change, which makes `majority` unreliable. */
   members: readonly NodeId[] | undefined;
   readonly entryTree = new EntryTree();
   readonly committed = new CommittedPrefix(this.entryTree);
@@ -35,14 +33,14 @@ export class RunFacts {
     return this.world.node(id);
   }
 
-  /** How many servers are a majority. */
+  /** The number of servers in a majority. */
   get majority(): number {
     return Math.floor(this.serverNames.length / 2) + 1;
   }
 
   // ---- Terms and commits ----
 
-  /** A server has acted as leader of a term. */
+  /** Records that a server has acted as leader of `term`. */
   recordLeader(server: ServerState, term: Term, event: NodeEvent): void {
     if (server.termsLedInThisLife.has(term)) return;
     server.termsLedInThisLife.set(term, event);
@@ -52,13 +50,13 @@ export class RunFacts {
     this.leaders.record(term, event);
   }
 
-  /** A server has an entry of this very term on its disk, in this term. */
+  /** Records that `node`, while in `term`, has saved the log up to an entry from that term. */
   recordAccepted(term: Term, node: NodeId, index: Index, at: Millis): void {
     if (this.serverNames.length > 0 && !this.members)
       this.committed.recordAccepted(term, node, index, this.serverNames.length, at);
   }
 
-  /** What a leader can count has changed. */
+  /** Recomputes what a leader knows to be committed, after an acknowledgment or a save. */
   updateCommitted(server: ServerState, term: Term): void {
     if (!server.termsLedInThisLife.has(term)) return;
     const termAt = (index: Index): Term =>

@@ -1,4 +1,4 @@
-/** What happens in a run, in the words of Raft. */
+/** The Raft-level events that rules can subscribe to. */
 import type { EventOf, Millis, Plain } from '#harness';
 import type { SchemaError } from '../../../../kit/values.ts';
 import type { Command, Index, Proposed, Snapshot } from '../../../../../labs/lab3-raft/types.ts';
@@ -7,7 +7,7 @@ import type { DeliveredRequest, NodeEvent, ReceivedReply, SentRequest } from './
 import type { ServerState } from './server-state.ts';
 import type { ReplyBody } from '../wire/wire.ts';
 
-/** A server answers a request that came to it. */
+/** A reply, recorded when the server sends it. */
 export type SentReply = ReplyBody & {
   readonly event: EventOf<'send'>;
   readonly server: ServerState;
@@ -15,17 +15,17 @@ export type SentReply = ReplyBody & {
   readonly at: Millis;
 };
 
-/** An answer has come to who asked, and is read. */
+/** A reply that has reached the caller while the call was still open. */
 export type DeliveredReply = ReceivedReply & { readonly server: ServerState };
 
-/** A save is on the disk; `before`: what was there. */
+/** A save that has reached the disk. `before` is the disk's previous state. */
 export type DurableSave = LogChange & {
   readonly event: EventOf<'durable' | 'torn'>;
   readonly server: ServerState;
   readonly at: Millis;
   readonly cells: { readonly [cell: string]: Plain };
   readonly before: ServerDisk;
-  /** The first entry that might have been cut. */
+  /** The lowest index that this save was allowed to remove from the log. */
   readonly truncatableFrom: Index;
 };
 
@@ -38,35 +38,33 @@ export type AcceptedProposal = {
 };
 
 /**
- * Told of an event before the facts take it in, but for `saved`, which is told when the disk has
- * changed. Puppets, whom the story plays, are told of as the others are when they speak as servers
- * to servers; what they do is never judged.
+ * A rule's event callbacks. Most run before the facts are updated, but `onSaveDurable` sees the new
+ * disk and `onRequestDelivered` sees the request as pending. Messages from puppets (servers
+ * scripted by the story) trigger the usual delivery callbacks, but are never checked themselves.
  */
 export type RunWatcher = {
-  /** A datagram leaves a server that is no puppet; what is wrong with it ends the run. */
+  /** A real server sends a message. If the message is malformed, `wrong` describes the error. */
   readonly onSend?: (event: EventOf<'send'>, wrong: SchemaError | undefined) => void;
   readonly onRequest?: (request: SentRequest, server: ServerState) => void;
   readonly onReply?: (reply: SentReply) => void;
-  /** A request has reached a server. */
   readonly onRequestDelivered?: (delivery: DeliveredRequest, server: ServerState) => void;
   /** A server asks for a pre-vote in `term`. */
   readonly onPreVote?: (server: ServerState, term: number, event: EventOf<'send'>) => void;
   /** A PreVote or a TimeoutNow, or the reply to one, has reached a server. */
   readonly onChallengeDelivered?: (server: ServerState, at: Millis) => void;
   readonly onReplyDelivered?: (delivered: DeliveredReply) => void;
-  /** A save begins. */
   readonly onSaveStarted?: (event: EventOf<'save'>, server: ServerState) => void;
   readonly onSaveDurable?: (saved: DurableSave) => void;
   /** A story asks a server to append a command. */
   readonly onProposal?: (command: Command) => void;
-  /** A puppet speaks as leader. */
+  /** A puppet sends AppendEntries or InstallSnapshot. */
   readonly onPuppetRequest?: (request: SentRequest) => void;
   /** `propose` returned a value that is not a valid result. */
   readonly onInvalidProposalResult?: (server: ServerState, value: Plain, event: NodeEvent) => void;
-  /** Asked to append something, a server does not. */
+  /** A server rejects a `propose` or `changeServers` call. */
   readonly onProposalRefused?: (server: ServerState, command: Command, event: NodeEvent) => void;
   readonly onProposalAccepted?: (promised: AcceptedProposal) => void;
-  /** `status` has returned this value, whatever its form. */
+  /** `status` has returned `value`, which hasn't been validated. */
   readonly onStatus?: (server: ServerState, value: Plain, event: NodeEvent) => void;
   readonly onApply?: (
     server: ServerState,

@@ -1,21 +1,21 @@
-/** What is on a server's disk, and how one log differs from the next. */
+/** Models a server's persistent state, and compares successive versions of its log. */
 import type { NodeId, Plain } from '#harness';
 import type { Entry, Index, LogCell, Snapshot, Term } from '../../../../../labs/lab3-raft/types.ts';
 import { isDeepEqual } from '../../../../kit/values.ts';
 
-/** An entry's place and term: with Log Matching, all that there is to say of it. */
+/** An entry's index and term. By the Log Matching property, these identify the entry. */
 export type Position = { readonly index: Index; readonly term: Term };
 
 export const LOG_START: Position = { index: 0, term: 0 };
 
-/** Whether a log that ends here is at least as up-to-date as one that ends there (§5.4.1). */
+/** Whether a log ending at `one` is at least as up-to-date as one ending at `other` (§5.4.1). */
 export const isUpToDate = (one: Position, other: Position): boolean =>
   one.term === other.term ? one.index >= other.index : one.term > other.term;
 
 export const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
   a === b || (!!a && !!b && a.term === b.term && isDeepEqual(a.command, b.command));
 
-/** A log by absolute indexes. What stands up to `base` is covered by a snapshot. */
+/** A log addressed by absolute index. A snapshot covers the entries up to `base`. */
 export class LogView {
   readonly base: Position;
   readonly entries: readonly Entry[];
@@ -33,7 +33,7 @@ export class LogView {
     return this.entries[index - this.base.index - 1];
   }
 
-  /** Undefined behind the base, and beyond the end. */
+  /** Returns undefined for an index before `base` or past the end of the log. */
   termAt(index: Index): Term | undefined {
     return index === this.base.index ? this.base.term : this.entryAt(index)?.term;
   }
@@ -43,7 +43,7 @@ export class LogView {
     return index < this.base.index || this.termAt(index) === term;
   }
 
-  /** Where the log ends if it is cut behind an index. */
+  /** The position at which the log would end if it were truncated after `index`. */
   positionAt(index: Index): Position {
     const term = this.termAt(index);
     return term === undefined ? LOG_START : { index, term };
@@ -55,7 +55,7 @@ export type ServerDisk = {
   readonly votedFor: NodeId | null;
   readonly log: LogCell;
   readonly snapshot: Snapshot | undefined;
-  /** What a new life makes of the log and the snapshot. */
+  /** The log that a restarted server would recover from `log` and `snapshot`. */
   readonly view: LogView;
 };
 
@@ -69,7 +69,10 @@ export const EMPTY_DISK: ServerDisk = {
   view: new LogView(LOG_START, []),
 };
 
-/** A snapshot may be saved before the log: whoever wakes then trims the log, or gives it up. */
+/**
+ * A server may save its snapshot before its log. Recovery then trims the log to the snapshot, or
+ * discards the log if it doesn't contain the snapshot's last entry.
+ */
 function recoverLog(log: LogCell, snapshot: Snapshot | undefined): LogView {
   const base = { index: log.lastIncludedIndex, term: log.lastIncludedTerm };
   const view = new LogView(base, log.entries);
@@ -79,11 +82,10 @@ function recoverLog(log: LogCell, snapshot: Snapshot | undefined): LogView {
   return new LogView(covered, goesOn ? log.entries.slice(covered.index - base.index) : []);
 }
 
-/** In a save, a cell that is dropped is null. */
+/** Returns a cell's value after a save. Saving null deletes the cell. */
 const readCell = <T>(saved: Plain | undefined, before: T, empty: T): T =>
   saved === undefined ? before : ((saved ?? empty) as T);
 
-/** The disk after a save. */
 export function diskAfterSave(
   disk: ServerDisk,
   cells: { readonly [cell: string]: Plain },
@@ -100,11 +102,11 @@ export function diskAfterSave(
   };
 }
 
-/** From where on a log differs from the one before it. */
+/** Where a log starts to differ from its previous version. */
 export type LogChange = {
-  /** The first entry that is new, or another than before. */
+  /** The index of the first added or replaced entry. */
   readonly firstNew: Index | undefined;
-  /** The first entry of before that is gone, and that no snapshot covers. */
+  /** The index of the first removed or replaced entry that no snapshot covers. */
   readonly firstLost: Index | undefined;
 };
 

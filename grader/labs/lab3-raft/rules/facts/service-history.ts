@@ -1,11 +1,12 @@
 /**
- * The service of Lab 3, given once more: what a snapshot must hold. A test holds the two together.
+ * The grader's own model of the Lab 3 service, used to check snapshot contents. `wire.test.ts`
+ * checks that it matches the service given to students.
  */
 import { canonical, type Plain } from '#harness';
 import { isFields } from '../../../../kit/values.ts';
 import type { Command, Index } from '../../../../../labs/lab3-raft/types.ts';
 
-/** Sums up a history of commands: two services with one sum have done the same, in one order. */
+/** Adds a command to a running hash, which identifies the applied commands and their order. */
 export function extendHistory(history: number, index: Index, command: Command): number {
   let sum = Math.imul(history ^ index, 0x01000193) >>> 0;
   for (const char of canonical(command))
@@ -13,7 +14,7 @@ export function extendHistory(history: number, index: Index, command: Command): 
   return sum;
 }
 
-/** The history of the one service that there should be, as far as commands are known. */
+/** The expected history hash at each index, as far as the applied commands are known. */
 export class ServiceHistory {
   readonly #sums: (number | undefined)[] = [0];
 
@@ -22,7 +23,7 @@ export class ServiceHistory {
     if (before !== undefined) this.#sums[index] ??= extendHistory(before, index, command);
   }
 
-  /** A puppet's snapshot is what it says. */
+  /** Takes the expected hash from a puppet's snapshot, which is trusted. */
   recordPuppetSnapshot(index: Index, data: Plain): void {
     const sum = isFields(data) ? data['history'] : undefined;
     if (typeof sum === 'number') this.#sums[index] ??= sum;

@@ -1,13 +1,13 @@
-/** The leader of each term, and the log that it showed. */
+/** Tracks each term's leader, and the parts of its log that it has sent. */
 
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { NodeEvent, SentRequest } from './requests.ts';
 import type { CommittedPrefix, EntryTree } from './entry-tree.ts';
 
 export type TermLeader = {
-  /** Its first action as leader. */
+  /** The server's first action as leader. */
   readonly event: NodeEvent;
-  /** The terms of its entries, by index, as far as it has shown them. */
+  /** The term at each log index that the leader's requests have revealed. */
   readonly log: Map<Index, Term>;
 };
 
@@ -33,7 +33,7 @@ export class TermLeaders {
     if (!this.#byTerm.has(term)) this.#byTerm.set(term, { event, log: new Map() });
   }
 
-  /** A leader shows a part of its log. */
+  /** Records the part of the leader's log that an AppendEntries reveals. */
   recordEntries({ method, args, event }: SentRequest): void {
     const log = this.#byTerm.get(args.term)?.log;
     if (method !== 'AppendEntries' || !log) return;
@@ -49,7 +49,7 @@ export class TermLeaders {
     }
   }
 
-  /** What a puppet says as leader is so: its log is, and what it calls committed is committed. */
+  /** Records a puppet leader's request, trusting both its entries and its commit index. */
   recordPuppet(request: SentRequest): void {
     this.recordEntries(request);
     const { method, args, at } = request;

@@ -1,6 +1,7 @@
 /**
- * Reads the events of a run, and tells them in the words of Raft: the rules look first, and then
- * the facts of Raft change. Who is up, and whether the world is calm, is known before.
+ * Translates trace events into Raft-level events for the rules, and updates `RunFacts`. The general
+ * facts (which nodes are up, whether faults have stopped) are updated before the rules run; see
+ * `RunWatcher` for the others.
  */
 import type { EventOf, NodeId, Plain, TraceEvent } from '#harness';
 import type { Command, Index, Snapshot } from '../../../../../labs/lab3-raft/types.ts';
@@ -9,7 +10,7 @@ import type { RunFacts } from './run-facts.ts';
 import { MessageTracker } from './message-tracker.ts';
 import { isProposed } from '../wire/wire.ts';
 
-/** What servers are asked to append something with. */
+/** The methods that ask a server to append an entry. */
 const APPENDING_METHODS: ReadonlySet<string> = new Set(['propose', 'changeServers']);
 
 export class TraceReader {
@@ -78,7 +79,7 @@ export class TraceReader {
     this.#facts.updateCommitted(server, server.leadingTerm);
   }
 
-  // ---- The service above ----
+  // ---- The service ----
 
   #probe(event: EventOf<'probe'>): void {
     const { node, name, data } = event;

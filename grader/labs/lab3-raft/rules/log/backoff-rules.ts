@@ -1,4 +1,7 @@
-/** That a leader does not ask the same for ever, and a follower does not refuse what it has. */
+/**
+ * Detects repeated refusals of one prevLogIndex. Either the leader isn't lowering nextIndex, or the
+ * follower is refusing an entry that its snapshot covers.
+ */
 import type { Millis, NodeId } from '#harness';
 import type { AppendEntriesArgs, Index } from '../../../../../labs/lab3-raft/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
@@ -17,7 +20,7 @@ import { HEARTBEAT_INTERVAL } from '../wire/wire.ts';
 
 type Context = RuleContext<readonly ['accepts-matching-entries', 'next-index-backs-off']>;
 
-/** So often the same question may be refused, each time asked anew. */
+/** The number of separate refusals of one prevLogIndex that triggers a violation. */
 const MAX_REFUSALS = 7;
 
 function describeInstalled(follower: NodeId, installed: Index | undefined, asked: Index): string {
@@ -45,9 +48,9 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   readonly #lastRefusalTimes = new Map<string, Millis>();
   /** By follower: its last refusal of a prevLogIndex that its snapshot covers. */
   readonly #coveredRefusals = new Map<NodeId, SentReply>();
-  /** Lines on which a snapshot is under way: since when, and how much was refused meanwhile. */
+  /** Snapshots in flight, by `followerKey`: the send time and the number of refusals since. */
   readonly #installing = new Map<string, { readonly at: Millis; refused: number }>();
-  /** By line: the last snapshot that was acknowledged. */
+  /** The index of the last acknowledged snapshot, by `followerKey`. */
   readonly #installed = new Map<string, Index>();
   readonly #successes: LastSuccesses;
 
@@ -72,7 +75,10 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
       this.#coveredRefusals.set(server.id, sent);
   }
 
-  /** Whether a refused request was a heartbeat. If there are too many, the snapshot was lost. */
+  /**
+   * Whether a refused request is excused as a heartbeat sent while a snapshot is in flight. Only a
+   * plausible number of heartbeats is excused.
+   */
   #isWaitingBeat(line: string, request: SentRequest, now: Millis): boolean {
     const install = this.#installing.get(line);
     if (!install || request.at < install.at) return install !== undefined;
@@ -97,7 +103,7 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
     const key = `${line} ${prevLogIndex}`;
     const before = this.#refused.get(key);
     if (!before) return void this.#refused.set(key, { count: 1, at, first: event });
-    // Count immediate retries and regular heartbeats, but not the many that confirm reads.
+    // Count immediate retries and regular heartbeats, but not bursts of heartbeats for reads.
     if (request.at < before.at + (isRetry ? 0 : HEARTBEAT_INTERVAL / 2)) return;
     before.count++;
     before.at = at;
@@ -131,7 +137,7 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
       describeNeededSnapshot(server, from, prevLogIndex) ||
       describeHint('conflictIndex' in reply ? reply.conflictIndex : undefined, prevLogIndex);
     const success = this.#successes.find(server.id, from, term);
-    // A follower that has accepted an entry can always be asked about that entry again.
+    // The leader could always have fallen back to the last entry that the follower acknowledged.
     const isAhead = !cause && success !== undefined && success.index < prevLogIndex;
     const text =
       `${server.id} kept sending prevLogIndex ${prev} to ${from} for ${formatMs(at - first.at)}, ` +

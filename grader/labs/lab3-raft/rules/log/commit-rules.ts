@@ -1,4 +1,4 @@
-/** What may be called committed, and applied (§5.3, §5.4.2). */
+/** Checks which entries a server commits and applies (§5.3, §5.4.2). */
 import type { NodeId, Plain } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -64,7 +64,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 }
 
 class CommitRules extends RulesWithFacts<Context, RunFacts> {
-  /** What was applied first at each index. */
+  /** The first command that any server applied at each index. */
   readonly #firstApplied = new Map<Index, { command: Command; row: Evidence }>();
 
   /** By leader: the last acknowledgment that it received. */
@@ -89,7 +89,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     return cite(ack.event, text);
   }
 
-  /** Up to where a server can know that its log is committed. */
+  /** Returns the highest index that the server can know to be committed. */
   committedBound(server: ServerState): Index {
     const plausible = ({ request, hasHeldPrevious }: DeliveredRequest): boolean => {
       if (request.method !== 'AppendEntries') return false;
@@ -101,7 +101,10 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
 
   // ---- tells-commit-index ----
 
-  /** A leader may need a reply first: before that, it does not know how much of the log matches. */
+  /**
+   * Checks that leaderCommit covers what the leader applied before its election. A leader may cap
+   * it at the index that the follower has acknowledged.
+   */
   checkSentCommitIndex(
     server: ServerState,
     to: NodeId,
@@ -124,7 +127,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 
-  // ---- What is not known to be committed ----
+  // ---- Premature commits ----
 
   reportTooFar(server: ServerState, index: Index, term: Term, now: Evidence): void {
     const { highestClaim } = server.knowledge;

@@ -10,7 +10,7 @@ import {
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-/** n1 leads term 1 of five and has x1 and x2; n2 has them too, and n1 knows it. */
+/** n1 leads five servers in term 1. It has x1 and x2, and only n2 has acknowledged them. */
 function onTwo(): { run: HandWrittenRaftRun; log: readonly Entry[] } {
   const run = new HandWrittenRaftRun({}, FIVE).elect('n1', 1, ['n2', 'n3', 'n4', 'n5']);
   const log = run.proposeAndSave('n1', 1, run.proposeAndSave('n1', 1, [], 'x1'), 'x2');
@@ -84,7 +84,7 @@ describe('commit-own-term, commit-self-durable', () => {
 });
 
 describe('commit-min, apply-committed', () => {
-  /** n1 has committed x1 to x3; n3 has what it was sent. */
+  /** n1 has committed x1 to x3, and n3 has the first `sent` of them. */
   const follower = (sent: number): { run: HandWrittenRaftRun; log: readonly Entry[] } => {
     const run = new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
     let log: readonly Entry[] = [];
@@ -165,7 +165,10 @@ describe('apply-order, restore-forward, state-machine-safety', () => {
 });
 
 describe('tells-commit-index', () => {
-  /** n1 has applied two entries, is elected again, and n2 has acknowledged so many to it. */
+  /**
+   * n1 applies two entries, is reelected, and sends `leaderCommit` to a follower that has
+   * acknowledged both entries or neither.
+   */
   const leads = (acknowledged: number, leaderCommit: number): readonly string[] => {
     const run = new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
     const log = run.proposeAndSave('n1', 1, run.proposeAndSave('n1', 1, [], 'x1'), 'x2');

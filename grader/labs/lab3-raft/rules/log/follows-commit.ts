@@ -1,4 +1,7 @@
-/** A follower that ignores a leaderCommit may break no other rule, but keeps stories waiting. */
+/**
+ * Detects a follower that ignores leaderCommit, which can stall a story without breaking any other
+ * rule.
+ */
 import type { Millis } from '#harness';
 import { isChecked } from '../../../../kit/monitor.ts';
 import { cite, formatMs, proof } from '../../../../kit/values.ts';
@@ -6,7 +9,7 @@ import type { RunWatcher } from '../facts/run-watcher.ts';
 import type { RuleContext } from '../rule-texts.ts';
 
 const RULES = ['follows-commit'] as const;
-/** As long as `makes-progress` allows, of the time in which the server can run. */
+/** The same limit as for `makes-progress`, counting only time in which the server can run. */
 const MAX_DELAY: Millis = 1500;
 
 function watch(context: RuleContext<typeof RULES>): RunWatcher {

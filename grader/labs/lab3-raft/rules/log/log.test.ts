@@ -10,7 +10,7 @@ import {
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
-/** n1 leads term 1 of five with x1 to x3; n2 has all of them, the others nothing. */
+/** n1 leads five servers in term 1. Only n1 and n2 have the entries x1 to x3. */
 function three(): { run: HandWrittenRaftRun; log: readonly Entry[] } {
   const run = new HandWrittenRaftRun({}, FIVE).elect('n1', 1, ['n2', 'n3']);
   let log: readonly Entry[] = [];
@@ -19,7 +19,7 @@ function three(): { run: HandWrittenRaftRun; log: readonly Entry[] } {
   return { run, log };
 }
 
-/** And then n3 leads term 2, with a log of its own: y1, of which nobody knows. */
+/** Extends the run above: n3 wins term 2 and appends y1, which it hasn't replicated. */
 function divided(): { run: HandWrittenRaftRun; log: readonly Entry[]; other: readonly Entry[] } {
   const { run, log } = three();
   run.elect('n3', 2, ['n4', 'n5']);

@@ -1,4 +1,4 @@
-/** What a log may take in: entries that a leader has made, where that leader has them (§5.3). */
+/** Checks that each newly saved entry was created by a leader and is at the right index (§5.3). */
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
@@ -72,7 +72,7 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     if (verdict !== 'known') this.#reportMismatch(saved, { index, term: entry.term }, verdict, now);
   }
 
-  /** Reports an entry that had another index in the same log. */
+  /** Reports an entry that has moved by one index within the log. Returns whether it has. */
   #reportIfShifted({ server, before }: DurableSave, index: Index, now: Evidence): boolean {
     const { id, view } = server;
     const entry = view.entryAt(index);
@@ -85,7 +85,7 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     return true;
   }
 
-  /** A snapshot and AppendEntries both change a log, and each in more than one way. */
+  /** Picks a hint according to what changed the log: trimming, InstallSnapshot or AppendEntries. */
   #describeCause({ server, before }: DurableSave, index: Index, verdict: string): string {
     const moved = describeOtherPlace(server, before.view, index);
     const trimming = describeOwnTrimming(server, before.view);
@@ -142,7 +142,7 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     this.report('consistency-check', id, text, [citeArrival(wrong), now]);
   }
 
-  /** The mistake was caused by a request of an older term. */
+  /** Also reports refuses-old-terms if the bad entry came from a stale request. */
   #reportStale({ server, event }: DurableSave, fresh: Index): void {
     const { id, view } = server;
     const entry = view.entryAt(fresh);

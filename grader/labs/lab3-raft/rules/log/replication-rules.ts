@@ -1,4 +1,4 @@
-/** What a leader may say of its log, and what `propose` may promise (§5.3, Figure 3). */
+/** Checks the entries that a leader sends and the results of `propose` (§5.3, Figure 3). */
 import type { NodeId } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -64,7 +64,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
   readonly successes = new LastSuccesses();
   readonly #proposals: ProposalRules;
-  /** Places that `propose` has returned. */
+  /** The log positions that `propose` has returned. */
   readonly #promised = new Set<string>();
 
   constructor(context: Context, facts: RunFacts, proposals: ProposalRules) {
@@ -111,7 +111,7 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
     const prev = { index: args.prevLogIndex, term: args.prevLogTerm };
     const { id, ledTerms, view } = server;
     const isStart = prev.index === 0 && prev.term === 0;
-    // No entry is of term 0: what a snapshot covers has a term that can be known.
+    // `holds` accepts any term for an index inside the snapshot, but no entry has term 0.
     const isOnDisk = prev.term > 0 && view.holds(prev);
     const own = prev.term === args.term || ledTerms.has(prev.term) || isOnDisk;
     if (isStart || (prev.index > 0 && (own || this.facts.entryTree.find(prev)))) return;
@@ -152,7 +152,7 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
     return false;
   }
 
-  /** A leader's entries cannot change while it leads. So it has continued after it was deposed. */
+  /** Also reports step-down if the sender's log changed because it had been deposed. */
   #reportDeposed({ id, receivedTerms }: ServerState, term: Term, now: Evidence): void {
     const newer = receivedTerms.find((one) => one.term > term);
     if (!newer) return;

@@ -28,7 +28,7 @@ describe('names-own-entry', () => {
 });
 
 describe('leader-completeness', () => {
-  /** x1 is on two disks of three in term 1. */
+  /** Commits x1 in term 1 by saving it on two of the three servers. */
   const committed = (): { run: HandWrittenRaftRun; log: readonly Entry[] } => {
     const run = led();
     const log = run.proposeAndSave('n1', 1, [], 'x1');
@@ -116,7 +116,7 @@ describe('next-index-backs-off', () => {
     expect(beats(true, 25, 9)).toContain('next-index-backs-off');
     // Heartbeats that confirm reads can be this frequent.
     expect(beats(true, 5, 20)).not.toContain('next-index-backs-off');
-    // It asks again at each refusal: these are not heartbeats.
+    // These are immediate retries, too frequent to be heartbeats.
     expect(beats(false, 2, 150)).toContain('next-index-backs-off');
   });
 });

@@ -1,4 +1,4 @@
-/** What a snapshot holds, what it may take the place of, and when it is acknowledged (§7). */
+/** Checks what a snapshot contains, what it replaces, and when it is sent and acknowledged (§7). */
 import type { Plain } from '#harness';
 import { isChecked, type Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -35,7 +35,8 @@ type Context = RuleContext<typeof RULES>;
 type InstallRequest = SentRequest & { readonly method: 'InstallSnapshot' };
 
 /**
- * So often a snapshot may be sent again to who has acknowledged it: what was under way, and more.
+ * The number of resends of an acknowledged snapshot that triggers a violation. It leaves room for
+ * sends that were already under way.
  */
 const MAX_RESENDS = 6;
 
@@ -84,7 +85,7 @@ const describeSnapshotEnd = ({
 
 class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
   readonly history = new ServiceHistory();
-  /** By leader, life, term and follower: what was acknowledged, and how often it was sent since. */
+  /** By `followerKey`: the newest acknowledged snapshot, and how many times it has been resent. */
   readonly #acked = new Map<string, { index: Index; event: NodeEvent; again: number }>();
 
   // ---- On the disk: no-gap-on-disk, snapshot-forward, snapshot-applied ----
@@ -144,7 +145,7 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
     this.report('snapshot-applied', id, text, [now]);
   }
 
-  /** A snapshot that a leader of an older term sent takes no effect. */
+  /** Checks that the snapshot didn't come from the leader of an older term. */
   checkNotStale(
     { id, staleSnapshots, installedSnapshots, knownTerm }: ServerState,
     index: Index,
@@ -196,7 +197,7 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
     this.report('snapshot-content', id, text, [now]);
   }
 
-  // ---- A leader sends one: snapshot-when-needed, snapshot-once ----
+  // ---- Sent snapshots: snapshot-when-needed, snapshot-once ----
 
   #checkNeeded({ from, to, args }: InstallRequest, now: Evidence): void {
     const { view } = this.facts.server(to);
@@ -237,9 +238,12 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
       this.#acked.set(key, { index, event, again: 0 });
   }
 
-  // ---- apply-committed, where a snapshot says what is committed ----
+  // ---- apply-committed during InstallSnapshot ----
 
-  /** "Discard the entire log" (Figure 13, 7), unless it has the snapshot's last entry. */
+  /**
+   * Reports applying an entry from a log that conflicts with an incoming snapshot. The follower
+   * must "discard the entire log" (Figure 13, step 7).
+   */
   appliesOwn({ id, view, pending }: ServerState, index: Index, event: NodeEvent): void {
     const own = view.entryAt(index);
     const committed = this.facts.committed.at(index);

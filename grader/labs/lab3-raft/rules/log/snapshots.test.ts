@@ -11,7 +11,7 @@ import {
 
 const COMMANDS = ['x1', 'x2', 'x3', 'x4'];
 
-/** The state of the service after so many of the commands. */
+/** Returns the service's state after the first `count` commands. */
 function stateAfter(count: number): Service['state'] {
   const service = new Service(0);
   for (const [i, command] of COMMANDS.slice(0, count).entries()) service.apply(i + 1, command);
@@ -37,7 +37,7 @@ function applied(): { run: HandWrittenRaftRun; log: readonly Entry[] } {
   return { run, log };
 }
 
-/** And n1 has trimmed its log. */
+/** Extends the run above: n1 takes a snapshot at index 3 and trims its log. */
 function trimmed(): { run: HandWrittenRaftRun; log: readonly Entry[] } {
   const { run, log } = applied();
   run.save('n1', { snapshot: snapshotAt(3), log: createLog(log.slice(3), [3, 1]) });

@@ -1,4 +1,7 @@
-/** A server that ignores `snapshot` breaks no other rule, but keeps stories from their point. */
+/**
+ * Detects a server that ignores `snapshot` calls. That breaks no other rule, but prevents scenarios
+ * from testing snapshots.
+ */
 import type { Millis, NodeId } from '#harness';
 import type { Snapshot } from '../../../../../labs/lab3-raft/types.ts';
 import { NodeFacts, WorldFacts } from '../../../../kit/facts.ts';
@@ -7,7 +10,7 @@ import { cite, formatMs } from '../../../../kit/values.ts';
 import type { NodeEvent } from '../facts/requests.ts';
 
 const RULE = 'takes-snapshots';
-/** Of the server's own time, which stands still while it is paused or waits for its disk. */
+/** The time allowed for saving a snapshot, excluding pauses and time spent waiting for the disk. */
 const MAX_DELAY: Millis = 100;
 
 type Request = {

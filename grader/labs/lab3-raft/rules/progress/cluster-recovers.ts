@@ -41,7 +41,7 @@ class CalmPeriod {
   /** The newest leader's last request, and its highest leaderCommit. */
   request: SentRequest | undefined;
   commit: Index = 0;
-  /** The first of the proposals that this leader has refused in a row. */
+  /** The first in the leader's current streak of refused proposals. */
   refusal: NodeEvent | undefined;
 
   constructor(since: Millis) {

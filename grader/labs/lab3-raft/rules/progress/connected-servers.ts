@@ -1,4 +1,4 @@
-/** Finds the servers that owe progress. Partitions are inferred from dropped messages. */
+/** Finds the servers that must make progress. Partitions are inferred from dropped messages. */
 import type { Term } from '../../../../../labs/lab3-raft/types.ts';
 import { findNewestServers } from '../facts/configurations.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
@@ -11,13 +11,13 @@ export const awakeServers = ({ world, minority }: RunFacts): ServerState[] =>
 export const isCut = ({ world }: RunFacts, a: ServerState, b: ServerState): boolean =>
   world.lastCutBetween(a.id, b.id) !== undefined;
 
-/** Servers that are up and hear each other; nobody is told that two are cut off, but by a loss. */
+/** Returns a group of running servers with no known partition between any two of them. */
 export function connectedServers(facts: RunFacts): ServerState[] {
   const up = awakeServers(facts);
   if (!facts.world.hasCutLinks) return up;
   const cut = (a: ServerState, b: ServerState) => isCut(facts, a, b);
   const company = (one: ServerState) => up.filter((other) => !cut(one, other));
-  // The server that is cut off from most goes first; those that remain all reach each other.
+  // Build the group greedily, starting with the best-connected servers.
   const rest = up.toSorted((a, b) => company(b).length - company(a).length);
   return rest.reduce<ServerState[]>(
     (all, one) => (all.some((other) => cut(one, other)) ? all : [...all, one]),
@@ -25,7 +25,10 @@ export function connectedServers(facts: RunFacts): ServerState[] {
   );
 }
 
-/** Where servers come and go, those that are connected may be no majority of the members. */
+/**
+ * Whether a server in `group` can win an election under its own configuration. If membership can
+ * change, a majority of all servers may not include a majority of the members.
+ */
 export function hasElectableMember(
   { members, serverNames }: RunFacts,
   group: ServerState[],

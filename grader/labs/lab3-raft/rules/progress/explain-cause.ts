@@ -1,7 +1,7 @@
 /**
- * What a server had just done, received or not yet saved when it broke a rule. Two wrong programs
- * can break one rule in the same way; these facts tell them apart. None of them decides whether a
- * rule is broken.
+ * Builds the hints in violation reports, from what a server had just done, received or failed to
+ * save. They help to distinguish bugs that break the same rule, and never affect whether a rule is
+ * broken.
  */
 import type { Millis, NodeId } from '#harness';
 import { formatMs } from '../../../../kit/values.ts';
@@ -13,7 +13,7 @@ import type { DurableSave, SentReply } from '../facts/run-watcher.ts';
 import { isSameEntry, type LogView } from '../facts/server-disk.ts';
 import type { ReceivedTerm, ObservedVote, ServerState } from '../facts/server-state.ts';
 
-/** Names the message without judging it. */
+/** Names the message from which a server learned of a term. */
 export function describeTermSource({ source }: ReceivedTerm): string {
   if ('reply' in source) return `${source.from}'s ${source.method} reply`;
   return `${source.request.method} from ${source.request.from}`;
@@ -41,8 +41,8 @@ export function describeOpenSave(server: ServerState, now: Millis, cell: string)
 }
 
 /**
- * Which of a server's own numbers is equal to this index: the program may have used the wrong one.
- * Begins with a space.
+ * Points out if `index` equals the server's last log index, commit index or last applied index,
+ * since the program may have mixed them up. Begins with a space.
  */
 export function describeIndexSource(
   { id, lastApplied, view, knowledge }: ServerState,
@@ -84,7 +84,7 @@ export function describeLossCause(
 ): string {
   const latest = server.receivedTerms.at(-1);
   const role = describeFormerRole(server);
-  // The first log that it saves after it has stepped down.
+  // The log hasn't grown since the server stepped down, so stepping down is the likely cause.
   if (latest && role !== undefined && latest.at >= (grown?.at ?? 0))
     return (
       ` It ${role} until it received ${describeTermSource(latest)} with term ${latest.term}, and ` +
@@ -102,7 +102,7 @@ export function describeLossCause(
     : '';
 }
 
-/** Why a server voted twice: what the second candidate had asked, and when. Begins with a space. */
+/** Describes the save or the request that led to a second vote. Begins with a space. */
 export function describeSecondVote(
   { id, disk, pending }: ServerState,
   first: ObservedVote,
@@ -123,7 +123,7 @@ export function describeSecondVote(
   return asked ? describeRequestOrder(asked, first) : '';
 }
 
-/** Whether the second candidate had asked before the first one had its vote. */
+/** Says how long before or after the first vote the second candidate's request arrived. */
 export function describeRequestOrder(
   { request, at }: DeliveredRequest,
   first: ObservedVote,
@@ -164,7 +164,7 @@ export function describeRefusedEntry({ id, view }: ServerState, prevLogIndex: In
   return term === undefined ? '' : ` ${id} has an entry of term ${term} at index ${prevLogIndex}.`;
 }
 
-/** If a leader's log begins after that entry, asking about an earlier one cannot help. */
+/** Returns a hint if the leader can't back up past `prevLogIndex` and must send its snapshot. */
 export function describeNeededSnapshot(
   { id, view }: ServerState,
   follower: NodeId,
@@ -177,7 +177,7 @@ export function describeNeededSnapshot(
   );
 }
 
-/** The former index of an entry, or the index at which its leader sent it, if that differs. */
+/** Returns a hint if the entry at `index` was sent for, or used to be at, a different index. */
 export function describeOtherPlace(
   { pending, view }: ServerState,
   before: LogView,
@@ -199,11 +199,11 @@ export function describeOtherPlace(
   return was === undefined ? '' : ` This entry has moved from index ${was} to ${index}.`;
 }
 
-/** Whether a leader has sent the snapshot at which the log of this server begins. */
+/** Whether the server's log starts at a snapshot that it received from a leader. */
 export const hasInstalledBase = ({ installedSnapshots, view }: ServerState): boolean =>
   installedSnapshots.has(view.base.index);
 
-/** If a save has moved the start of the log without a leader's snapshot. Begins with a space. */
+/** Returns a hint if a save trimmed the log for the server's own snapshot. Begins with a space. */
 export function describeOwnTrimming(server: ServerState, before: LogView): string {
   const { index } = server.view.base;
   if (index <= before.base.index || hasInstalledBase(server)) return '';
@@ -213,12 +213,15 @@ export function describeOwnTrimming(server: ServerState, before: LogView): strin
   );
 }
 
-/** Asked if a log keeps something that conflicts with a leader's snapshot. Begins with a space. */
+/** The hint for a log that keeps entries conflicting with a leader's snapshot. */
 export const INSTALL_QUESTION =
   " If your entry at the snapshot's last index has a different term, which entries does your " +
   'InstallSnapshot handler keep?';
 
-/** If the next entry to apply depends on a snapshot that was not restored. Begins with a space. */
+/**
+ * Returns a hint (with a leading space) if a missing or mishandled `restore` may explain an
+ * out-of-order apply.
+ */
 export function describeMissedRestore(server: ServerState, index: Index): string {
   const { lastApplied, diskAtStart, installedSnapshots } = server;
   const skipped = [...installedSnapshots].find((one) => lastApplied < one && one < index);

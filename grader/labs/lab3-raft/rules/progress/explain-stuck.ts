@@ -1,4 +1,4 @@
-/** Where an entry is stuck on its way from a leader to a service, and since which event. */
+/** Explains where an entry is stuck between being accepted by the leader and being applied. */
 import type { NodeId } from '#harness';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
@@ -30,7 +30,7 @@ type Exchange = {
   installReply?: DeliveredReply;
 };
 
-/** Lists, in time order, the evidence that `behind` has not applied an entry since `start`. */
+/** Lists, in time order, the evidence that a server has failed to apply an entry since `start`. */
 export function proveStuck(
   start: Evidence,
   { event }: Stuck,
@@ -42,7 +42,7 @@ export function proveStuck(
 }
 
 export class ReplicationTrail {
-  /** By follower. An exchange of an older term explains nothing. */
+  /** Keyed by follower. Only the newest term's exchange is relevant. */
   readonly #exchanges = new Map<NodeId, Exchange>();
 
   recordRequest(request: SentRequest): void {
@@ -70,7 +70,7 @@ export class ReplicationTrail {
     return exchange?.term === term ? exchange : undefined;
   }
 
-  /** Follows the entry to `behind`, which has not applied it. `awake`: the servers that run. */
+  /** Explains why `behind` hasn't applied the entry. `awake` lists the running servers. */
   explain(entry: WaitingEntry, behind: ServerState, awake: readonly ServerState[]): Stuck {
     const { leader, term, index, voters } = entry;
     const acks = leader.knowledge.acksOf(term);

@@ -20,7 +20,7 @@ const fault = {
   nodes: ['n2'],
 } as const;
 
-/** n1 leads until then, and hears from nobody. */
+/** n1 sends heartbeats until the given time, and gets no replies. */
 function unanswered(run: HandWrittenRaftRun, until: number): HandWrittenRaftRun {
   for (let at = run.now + 50; at <= until; at += 50)
     for (const peer of ['n2', 'n3']) run.at(at).append('n1', peer, 1, [0, 0]);

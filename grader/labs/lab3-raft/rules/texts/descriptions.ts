@@ -2,11 +2,11 @@
 import type { ServerDisk, LogView, Position } from '../facts/server-disk.ts';
 import type { ReplyBody, RequestBody } from '../wire/wire.ts';
 
-/** '4/t2': index 4, of term 2. Before the first entry there is 0, which has no term. */
+/** Formats index 4, term 2 as '4/t2'. Index 0 has no term, so it is just '0'. */
 export const formatPosition = ({ index, term }: Position): string =>
   index === 0 ? '0' : `${index}/t${term}`;
 
-/** The end of its log, as a candidate reports it. */
+/** Describes the last log position in a candidate's RequestVote. */
 export const describeClaimedEnd = (end: Position): string =>
   end.index === 0 ? 'log empty' : `log ends at ${formatPosition(end)}`;
 
@@ -16,7 +16,6 @@ export const describeLogEnd = (view: LogView): string =>
 export const describeDiskVote = ({ term, votedFor }: ServerDisk): string =>
   `term ${term}, voted for ${votedFor ?? 'nobody'}`;
 
-/** A request in a few words. */
 export function describeRequest({ method, args }: RequestBody): string {
   if (method === 'RequestVote')
     return (
@@ -39,7 +38,6 @@ export function describeRequest({ method, args }: RequestBody): string {
   );
 }
 
-/** A reply in a few words. */
 export function describeReply({ method, reply }: ReplyBody): string {
   if (method === 'RequestVote') return `${reply.voteGranted ? 'grants' : 'refuses'} its vote`;
   if (method === 'InstallSnapshot') return 'acknowledges InstallSnapshot';

@@ -12,7 +12,10 @@ import { readConfirmationMonitor } from '../challenges/read-confirmation.ts';
 
 describe('read-is-confirmed', () => {
   const read = { node: 'n1', life: 1, call: 99, method: 'read' };
-  /** n1 answers a read after replies to an earlier heartbeat, and to later ones. */
+  /**
+   * n1 answers a read. The servers in `earlier` reply to heartbeats sent before the read began, and
+   * those in `later` to heartbeats sent after.
+   */
   function answers(servers: number, earlier: string[], later: string[]): readonly string[] {
     const all = Array.from({ length: servers }, (_, i) => `n${i + 1}`);
     const run = new HandWrittenRaftRun({}, all, undefined, [readConfirmationMonitor]);

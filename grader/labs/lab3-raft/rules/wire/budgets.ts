@@ -1,7 +1,7 @@
 /**
- * Thrift: what a scenario asks for by name, with numbers that fit its story. Options:
- * `roundTripRule`, the refusals that one follower may give a leader, one after another;
- * `logEntries`, the most entries in a log cell on a disk; and those of `message-budgets.ts`.
+ * Opt-in efficiency rules, with limits set by the scenario. The `roundTrips` option limits a
+ * follower's sequential refusals to one leader, and `logEntries` limits the length of a saved log.
+ * See `message-budgets.ts` for the limits on messages.
  */
 import type { Millis, Plain } from '#harness';
 import type { RuleContext } from '../rule-texts.ts';
@@ -83,7 +83,7 @@ function needlessSaveRule({ report }: Context): RunWatcher {
 }
 
 function isOnDisk({ disk, openSaves }: ServerState, cell: string, value: Plain): boolean {
-  // Another save is still open, and will change the cell first.
+  // Another save is in progress, and may change the cell first.
   if (openSaves > 1) return false;
   if (cell === 'currentTerm') return (value ?? 0) === disk.term;
   if (cell === 'votedFor') return value === disk.votedFor;

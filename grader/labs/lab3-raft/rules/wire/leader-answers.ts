@@ -1,4 +1,4 @@
-/** What a server answers to the service above it: `status` is true, and a leader takes commands. */
+/** Checks that `status` is accurate and that a leader accepts proposals. */
 import type { Millis, Plain } from '#harness';
 import type { Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -15,12 +15,15 @@ import { ELECTION_TIMEOUT_MAX, HEARTBEAT_INTERVAL } from './wire.ts';
 const RULES = ['reports-status', 'accepts-proposals'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** A leader that has just given up may still send what it had begun, for so long. */
+/** How long after stepping down a server may still send requests that it had prepared. */
 const MAX_TIME_TO_STOP: Millis = 2 * HEARTBEAT_INTERVAL;
-/** So long after a transfer has begun, a leader may refuse proposals. */
+/** How long a leader may refuse proposals after a transfer begins. */
 const MAX_TRANSFER_TIME: Millis = 1.2 * ELECTION_TIMEOUT_MAX;
 
-/** A server that had led a term answered as if it did not lead. It is wrong if it leads on. */
+/**
+ * A result in which a server denied being the leader. It is a violation if the server then
+ * continues to lead the same term.
+ */
 type Denial = EventMoment & {
   readonly rule: (typeof RULES)[number];
   readonly life: number;
@@ -65,7 +68,7 @@ class LeaderAnswerRules extends RulesWithFacts<Context, RunFacts> {
 
   recordRefusal(server: ServerState, command: Plain, event: NodeEvent): void {
     const { at } = event;
-    // Where servers come and go, a leader may refuse a change, or be about to leave.
+    // If membership can change, a leader may be refusing a change or about to leave the cluster.
     if (this.facts.members) return;
     const { transfer } = server.challenges;
     if (transfer && ownTimeSince(server, transfer, at) <= MAX_TRANSFER_TIME) return;

@@ -1,8 +1,8 @@
 /**
- * few-messages, few-bytes: what a scenario allows for all requests of a run, and what was sent more
- * often than it was worth. Options: `messages` and `bytes`, of all servers together;
- * `unanswered`, requests that a server repeats hastily to another that does not answer, beside the
- * heartbeats; `twins`, heartbeats that follow on the same one.
+ * Implements few-messages and few-bytes. A scenario sets the limits with these options:
+ * - `messages`, `bytes`: the number and total size of all servers' requests.
+ * - `unanswered`: rapid retries to a server that isn't replying, in addition to heartbeats.
+ * - `twins`: heartbeats that closely follow an identical one.
  */
 import type { Millis, NodeId } from '#harness';
 import type { Evidence, MonitorContext } from '../../../../kit/monitor.ts';
@@ -19,7 +19,7 @@ import { HEARTBEAT_INTERVAL } from './wire.ts';
 const RULES = ['few-messages', 'few-bytes'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** What a scenario allows; without a number, anything. */
+/** Reads a limit from the scenario's options. The default is no limit. */
 export const readLimit = ({ options }: Pick<MonitorContext, 'options'>, name: string): number =>
   Number(options[name] ?? Infinity);
 
@@ -29,7 +29,7 @@ function watch(context: Context): RunWatcher[] {
   return [totalsRule(context), unansweredRequestsRule(context), duplicateHeartbeatRule(context)];
 }
 
-// ---- All requests of a run ----
+// ---- Totals for the run ----
 
 /** Entries that were sent to a server that had acknowledged them. */
 type ResentEntries = {
@@ -37,7 +37,7 @@ type ResentEntries = {
   readonly first: Index;
   readonly last: Index;
   readonly ack: NodeEvent;
-  /** The last reply that had come from that server. */
+  /** The last reply received from the follower before the resend. */
   readonly reason?: DeliveredReply;
 };
 
@@ -131,12 +131,12 @@ function reportTooManyBytes(
   );
 }
 
-// ---- A server that does not answer ----
+// ---- Retries to a silent server ----
 
 /** Heartbeats may be three times as frequent as necessary. */
 const HASTY = HEARTBEAT_INTERVAL / 3;
 
-/** The same for two requests if the later one repeats the earlier one, or its first entry. */
+/** Returns a key for detecting retries. Requests that start with the same entry share a key. */
 const describeContent = (request: SentRequest): string =>
   request.method === 'AppendEntries' && request.args.entries.length > 0
     ? `from entry ${request.args.prevLogIndex + 1}`
@@ -148,7 +148,7 @@ type Silence = {
   readonly sent: Map<string, Millis>;
 };
 
-/** A new entry may leave immediately, however many are on their way. Only repeating it is hasty. */
+/** Limits rapid retries. New entries may be sent immediately, however many are in flight. */
 function unansweredRequestsRule(context: Context): RunWatcher {
   const most = readLimit(context, 'unanswered');
   if (most === Infinity) return {};
@@ -180,7 +180,7 @@ function unansweredRequestsRule(context: Context): RunWatcher {
   };
 }
 
-// ---- The same heartbeat again ----
+// ---- Duplicate heartbeats ----
 
 function duplicateHeartbeatRule(context: Context): RunWatcher {
   const most = readLimit(context, 'twins');
@@ -191,7 +191,7 @@ function duplicateHeartbeatRule(context: Context): RunWatcher {
   return {
     onReplyDelivered: ({ server, from, request, method, reply }) => {
       const line = followerKey(server, request.args.term, from);
-      // A reply may be a reason to ask again.
+      // A reply can justify a retry, so the next request isn't a duplicate.
       last.delete(line);
       if (method === 'AppendEntries' && !reply.success)
         refusals.set(line, (refusals.get(line) ?? 0) + 1);
@@ -218,7 +218,10 @@ function duplicateHeartbeatRule(context: Context): RunWatcher {
   };
 }
 
-/** Whether two votes arrived with the same distance as two heartbeats. Begins with a space. */
+/**
+ * Points out if two votes arrived as far apart as the duplicate heartbeats, which suggests that
+ * each vote started a heartbeat loop. Begins with a space.
+ */
 function describeVoteGap({ campaigns }: ServerState, term: Term, gap: Millis): string {
   const votes = [...(campaigns.get(term)?.granted ?? [])];
   const [, ...later] = votes;

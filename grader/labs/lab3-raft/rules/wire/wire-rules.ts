@@ -1,4 +1,4 @@
-/** That what is sent, saved and promised has the form that types.ts gives. */
+/** Checks that messages, saved cells and `propose` results have the formats defined in types.ts. */
 import type { Plain } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import type { RuleContext } from '../rule-texts.ts';
