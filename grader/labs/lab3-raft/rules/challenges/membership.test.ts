@@ -38,7 +38,7 @@ function taken(command: Entry['command'], by: readonly NodeId[], { run, log } = 
 }
 
 describe('counts-by-newest', () => {
-  test('two of four are no majority, as soon as the fourth is in the log', () => {
+  test('two servers are no longer a majority once a fourth is added to the log', () => {
     const { run } = taken(of(n1, n2, n3, n4), [n2]);
     run.apply(n1, 2, of(n1, n2, n3, n4));
     expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
@@ -49,25 +49,25 @@ describe('counts-by-newest', () => {
     );
   });
 
-  test('a leader that tells its followers so has taken it for committed', () => {
+  test('also checks the leaderCommit that a leader sends', () => {
     const { run } = taken(of(n1, n2, n3, n4), [n2]);
     run.append(n1, n2, 1, [2, 1], [], 2);
     expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
   });
 
-  test('three of four are, and the newcomer may be one of them', () => {
+  test('three of four servers are a majority, and the new member counts', () => {
     const { run } = taken(of(n1, n2, n3, n4), [n2, n4]);
     run.apply(n1, 2, of(n1, n2, n3, n4)).append(n1, n2, 1, [2, 1], [], 2);
     expect(run.brokenRulesOnRequest).toEqual([]);
   });
 
-  test('who has only been sent to, and is no member, does not count', () => {
+  test("doesn't count acknowledgments from nonmembers", () => {
     const { run } = taken('y', [n4, n5]);
     run.apply(n1, 2, 'y');
     expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
   });
 
-  test('what the configuration before has committed stays so, and may be applied later', () => {
+  test('an entry committed under the previous configuration may be applied later', () => {
     const before = taken('y', [n2]);
     const { run, log } = taken(of(n1, n2, n3, n4), [], before);
     run.apply(n1, 2, 'y').append(n1, n2, 1, [2, 1], log.slice(2), 2);
@@ -92,7 +92,7 @@ describe('counts-by-newest', () => {
     expect(right.run.brokenRulesOnRequest).toEqual([]);
   });
 
-  test('votes count by the configuration in the log, though it is not committed', () => {
+  test('counts votes using the newest configuration, even if it is uncommitted', () => {
     const { run } = taken(of(n1, n2, n3, n4), []);
     run.elect(n1, 2, [n2], [2, 1]);
     expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
@@ -101,7 +101,7 @@ describe('counts-by-newest', () => {
     ).toEqual([]);
   });
 
-  test('one that was cut off counts no more', () => {
+  test('a configuration that was truncated from the log no longer applies', () => {
     const back = (voters: readonly NodeId[]) => {
       const { run } = taken(of(n1, n2, n3), [], led([n1, n2, n3, n4]));
       const other = [createEntry(1, 'x'), createEntry(2, 'y')];
@@ -115,7 +115,7 @@ describe('counts-by-newest', () => {
     expect(back([n2, n3]).brokenRulesOnRequest).toEqual([]);
   });
 
-  test('one that a snapshot covers counts in the next life', () => {
+  test('a configuration in a snapshot still applies after a restart', () => {
     const next = (voters: readonly NodeId[]) => {
       const { run } = taken(of(n1, n2, n3, n4), [n2, n3]);
       run.apply(n1, 2, of(n1, n2, n3, n4));
@@ -137,12 +137,12 @@ describe('one-change-at-a-time', () => {
     expect(right.run.brokenRulesOnRequest).toEqual([]);
   });
 
-  test('two servers at once are told, and one for another is two', () => {
+  test('reports adding two servers at once, or swapping one for another', () => {
     expect(taken(of(...ALL), []).run.brokenRulesOnRequest).toEqual(['one-change-at-a-time']);
     expect(taken(of(n1, n2, n4), []).run.brokenRulesOnRequest).toEqual(['one-change-at-a-time']);
   });
 
-  test('the order of the names is of no weight', () => {
+  test('ignores the order of the servers', () => {
     expect(taken(of(n4, n3, n2, n1), []).run.brokenRulesOnRequest).toEqual([]);
   });
 });
@@ -158,7 +158,7 @@ describe('own-term-first', () => {
     return run;
   };
 
-  test('a new leader that has committed nothing of its term begins no change', () => {
+  test('reports a change before the leader has committed an entry from its term', () => {
     const run = next([createEntry(1, 'x')], false);
     expect(run.brokenRulesOnRequest).toEqual(['own-term-first']);
     expect(run.violations[0]?.text).toMatch(
@@ -166,7 +166,7 @@ describe('own-term-first', () => {
     );
   });
 
-  test('it may, when a majority has acknowledged an entry of its term', () => {
+  test('allows a change once a majority has acknowledged an entry from the term', () => {
     expect(next([createEntry(1, 'x')], true).brokenRulesOnRequest).toEqual([]);
   });
 });
@@ -176,19 +176,19 @@ describe('leaves-when-removed', () => {
   const left = (): HandWrittenRaftRun =>
     taken(of(n2, n3), [n2, n3]).run.at(1000).apply(n1, 2, of(n2, n3));
 
-  test('a leader that goes on is told', () => {
+  test('reports a removed leader that keeps sending heartbeats', () => {
     const run = left().at(1300);
     run.append(n1, n2, 1, [2, 1], [], 2);
     expect(run.brokenRulesOnRequest).toEqual(['leaves-when-removed']);
   });
 
-  test('it may say farewell', () => {
+  test('allows a final heartbeat shortly after the removal', () => {
     const run = left().at(1100);
     run.append(n1, n2, 1, [2, 1], [], 2);
     expect(run.brokenRulesOnRequest).toEqual([]);
   });
 
-  test('a new life that applies this again, and has been taken in again, may lead', () => {
+  test('a server that was added back may lead while replaying its earlier removal', () => {
     const { run, log } = taken(of(n1, n2, n3, n4), [n2, n3]);
     run.apply(n1, 2, of(n1, n2, n3, n4)).elect(n2, 2, [n3, n4], [2, 1]);
     const back = [
@@ -219,18 +219,18 @@ describe('snapshot-servers', () => {
     return run.brokenRulesOnRequest;
   };
 
-  test('a snapshot that says nothing of servers is told, and one that names a later set', () => {
+  test('reports a snapshot with no member list, or with a later configuration', () => {
     expect(saves(2)).toEqual(['snapshot-servers']);
     expect(saves(2, ALL)).toEqual(['snapshot-servers']);
     expect(saves(1, [n1, n2, n3, n4])).toEqual(['snapshot-servers']);
   });
 
-  test('that of its last entry is right, in any order, and the first one before any', () => {
+  test('allows the configuration in effect at the last included entry, in any order', () => {
     expect(saves(2, [n4, n3, n2, n1])).toEqual([]);
     expect(saves(1, [n1, n2, n3])).toEqual([]);
   });
 
-  test('a snapshot that is sent says so, too', () => {
+  test('also checks the snapshots that a leader sends', () => {
     const { run } = led();
     run.install(n1, n3, 1, [1, 1], {});
     expect(run.brokenRulesOnRequest).toEqual(['snapshot-servers']);
@@ -242,13 +242,13 @@ describe('accepts-permitted-change, members-keep-up', () => {
   const ask = (run: HandWrittenRaftRun): HandWrittenRaftRun =>
     run.propose(n1, of(n1, n2, n3, n4), null);
 
-  test('a leader that refuses for ever is told, and a cautious one is not', () => {
+  test('allows refusing a valid change briefly, but not indefinitely', () => {
     const run = ask(ask(calm().at(200)).at(1000));
     expect(run.brokenRulesOnRequest).toEqual([]);
     expect(ask(run.at(1800)).brokenRulesOnRequest).toEqual(['accepts-permitted-change']);
   });
 
-  test('what may not be changed may be refused for ever', () => {
+  test('allows refusing an invalid change indefinitely', () => {
     const run = calm()
       .at(200)
       .propose(n1, of(...ALL), null)

@@ -26,12 +26,12 @@ function promised(lastLogIndex: number, lastLogTerm: number): readonly string[] 
 const beat = (run: HandWrittenRaftRun): HandWrittenRaftRun =>
   run.exchange(run.append('n1', 'n3', 2, [0, 0]), createAppendSuccess(2));
 
-test('pre-vote-up-to-date: a promise to a shorter log, or one of an older term, is told', () => {
+test('pre-vote-up-to-date: reports a grant for a shorter log or an older last term', () => {
   expect(promised(1, 2)).toEqual(['pre-vote-up-to-date']);
   expect(promised(5, 1)).toEqual(['pre-vote-up-to-date']);
 });
 
-test('a promise to a log that is as up-to-date is right', () => {
+test('allows a pre-vote for a log that is at least as up-to-date', () => {
   expect(promised(2, 2)).toEqual([]);
   expect(promised(1, 3)).toEqual([]);
 });
@@ -46,7 +46,7 @@ test('a heartbeat forbids a pre-vote only if it came before the request', () => 
   expect(slow.brokenRulesOnRequest).toEqual([]);
 });
 
-test('a leader that a majority follows does not help to depose itself', () => {
+test('a leader that still has a majority must not cast the deciding pre-vote', () => {
   const deposedAfter = (silence: number, run = beat(beat(createRun()))): readonly string[] => {
     run.at(silence);
     run.exchange(askFor(run, 'n1'), createGrant(2)).requestVote('n2', 'n1', 3);

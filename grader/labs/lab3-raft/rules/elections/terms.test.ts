@@ -11,7 +11,7 @@ import {
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 describe('leader-votes, election-safety', () => {
-  test('who leads without a majority of votes is told, and with whose', () => {
+  test('reports a leader without a majority, and lists its voters', () => {
     const run = new HandWrittenRaftRun({}, FIVE).elect('n1', 1, ['n2']);
     expect(run.brokenRules).toEqual(['leader-votes']);
     expect(run.violations[0]?.text).toBe(
@@ -19,7 +19,7 @@ describe('leader-votes, election-safety', () => {
     );
   });
 
-  test('a voter that is heard twice has one vote, and a vote of another term is none', () => {
+  test("doesn't count duplicate votes or votes from another term", () => {
     const twice = new HandWrittenRaftRun({}, FIVE).save('n1', { currentTerm: 1, votedFor: 'n1' });
     for (let i = 0; i < 2; i++) {
       const came = twice.deliver(twice.requestVote('n1', 'n2', 1));
@@ -37,7 +37,7 @@ describe('leader-votes, election-safety', () => {
     expect(old.brokenRules).toEqual(['leader-votes']);
   });
 
-  test('a vote that comes too late to be read is none', () => {
+  test("doesn't count a vote that arrives after the call has timed out", () => {
     const run = new HandWrittenRaftRun().save('n1', { currentTerm: 1, votedFor: 'n1' });
     const came = run.deliver(run.requestVote('n1', 'n2', 1));
     run.deliver(
@@ -48,12 +48,12 @@ describe('leader-votes, election-safety', () => {
     expect(run.brokenRules).toEqual(['leader-votes']);
   });
 
-  test('two leaders of a term are told', () => {
+  test('reports two leaders in one term', () => {
     const run = new HandWrittenRaftRun().elect('n1', 1, ['n3']).elect('n2', 1, ['n3']);
     expect(run.brokenRules).toEqual(['one-vote', 'election-safety']);
   });
 
-  test('a majority is enough, and one alone elects itself', () => {
+  test('allows a bare majority, and a single server that elects itself', () => {
     expect(new HandWrittenRaftRun({}, FIVE).elect('n1', 1, ['n2', 'n3']).brokenRules).toEqual([]);
     const alone = new HandWrittenRaftRun({}, ['n1']).save('n1', { currentTerm: 1, votedFor: 'n1' });
     expect(alone.propose('n1', 'x1', { index: 1, term: 1 }).brokenRules).toEqual([]);
@@ -63,20 +63,20 @@ describe('leader-votes, election-safety', () => {
 describe('reply-term, adopts-newer-term, refuses-old-terms', () => {
   const knowing = (): HandWrittenRaftRun => new HandWrittenRaftRun().save('n2', { currentTerm: 5 });
 
-  test('a reply of an older term than its sender knows is told', () => {
+  test("reports a reply with a term older than the sender's", () => {
     const run = knowing();
     run.reply(run.deliver(run.requestVote('n1', 'n2', 5)), createVoteRefusal(4));
     expect(run.brokenRules).toEqual(['reply-term', 'adopts-newer-term']);
   });
 
-  test('a vote that does not say its term is told', () => {
+  test('reports a vote granted with an outdated term in the reply', () => {
     const run = knowing();
     const came = run.deliver(run.requestVote('n1', 'n2', 6));
     run.save('n2', { currentTerm: 6, votedFor: 'n1' }).reply(came, createGrant(5));
     expect(run.brokenRules).toEqual(['reply-term', 'adopts-newer-term']);
   });
 
-  test('a refusal that does not take over the newer term is told', () => {
+  test("reports a refusal that doesn't adopt the newer term", () => {
     const run = new HandWrittenRaftRun().save('n2', {
       log: { lastIncludedIndex: 0, lastIncludedTerm: 0, entries: [createEntry(1, 'x1')] },
     });
@@ -84,7 +84,7 @@ describe('reply-term, adopts-newer-term, refuses-old-terms', () => {
     expect(run.brokenRules).toContain('adopts-newer-term');
   });
 
-  test('a yes to an older term is told', () => {
+  test('reports accepting a request from an older term', () => {
     const vote = knowing();
     vote.reply(vote.deliver(vote.requestVote('n1', 'n2', 4)), createGrant(5));
     expect(vote.brokenRules).toEqual(['refuses-old-terms']);
@@ -93,7 +93,7 @@ describe('reply-term, adopts-newer-term, refuses-old-terms', () => {
     expect(append.brokenRules).toEqual(['refuses-old-terms']);
   });
 
-  test('a request that was fresh when it came may be answered in a newer term', () => {
+  test('allows replying with a newer term adopted after the request arrived', () => {
     const run = new HandWrittenRaftRun().elect('n1', 4, ['n3']);
     const came = run.deliver(run.append('n1', 'n2', 4, [0, 0]));
     run.save('n2', { currentTerm: 5 }).reply(came, createAppendRefusal(5));
@@ -109,13 +109,13 @@ describe('step-down', () => {
     return run;
   };
 
-  test('a leader that goes on long after it heard of a newer term is told', () => {
+  test('reports a leader that keeps sending long after it receives a newer term', () => {
     const run = deposed().at(131);
     run.append('n1', 'n2', 1, [0, 0]);
     expect(run.brokenRules).toEqual(['step-down']);
   });
 
-  test('and so is a candidate, and a proposal', () => {
+  test('reports accepting a proposal or requesting votes in the old term', () => {
     const run = deposed().at(200).propose('n1', 'x1', { index: 1, term: 1 });
     expect(run.brokenRules).toEqual(['step-down']);
     const asks = new HandWrittenRaftRun();
@@ -124,7 +124,7 @@ describe('step-down', () => {
     expect(asks.brokenRules).toEqual(['step-down']);
   });
 
-  test('what had been prepared may still leave, and time asleep does not count', () => {
+  test('allows a short grace period, which excludes time spent paused', () => {
     const run = deposed().at(129);
     run.append('n1', 'n2', 1, [0, 0]);
     run.at(130).emit({ type: 'pause', node: 'n1' });
@@ -133,7 +133,7 @@ describe('step-down', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a slow clock makes a nap longer, also when it is right again, and not for ever', () => {
+  test('a slow clock extends the grace period by a bounded time, even once corrected', () => {
     const slow = { type: 'fault', id: 's1', text: 'slow', nodes: ['n1'], rate: 0.2 } as const;
     const run = new HandWrittenRaftRun()
       .elect('n1', 1, ['n2'])
@@ -147,7 +147,7 @@ describe('step-down', () => {
     expect(run.brokenRules).toEqual(['step-down']);
   });
 
-  test('who leads on in the newer term without an election is told', () => {
+  test('reports a leader that continues in the newer term without an election', () => {
     const run = deposed().save('n1', { currentTerm: 2, votedFor: 'n1' });
     run.append('n1', 'n2', 2, [0, 0]);
     expect(run.brokenRules).toEqual(['step-down', 'leader-votes']);
@@ -155,7 +155,7 @@ describe('step-down', () => {
 });
 
 describe('restores-from-disk', () => {
-  test('a new life that speaks in an older term than its disk says is told', () => {
+  test('reports a restarted server that uses a term older than its saved term', () => {
     const run = new HandWrittenRaftRun()
       .save('n1', { currentTerm: 5, votedFor: null })
       .restart('n1');
@@ -166,7 +166,7 @@ describe('restores-from-disk', () => {
     expect(reply.brokenRules).toContain('restores-from-disk');
   });
 
-  test('the term of the disk, and the next, are right', () => {
+  test('allows a restarted server to use its saved term or the next one', () => {
     const run = new HandWrittenRaftRun()
       .save('n1', { currentTerm: 5, votedFor: null })
       .restart('n1');

@@ -16,24 +16,24 @@ describe('election-timeout', () => {
     return run.brokenTimerRules;
   };
 
-  test('a leader that stands soon after it spoke as leader is told', () => {
+  test('reports a leader that starts an election soon after sending a heartbeat', () => {
     expect(stands('n1', 140)).toEqual(['election-timeout']);
     expect(stands('n1', 150)).toEqual([]);
   });
 
-  test('who has just heard from its leader is told, unless it had decided before', () => {
+  test('reports an election soon after a heartbeat, unless it was already under way', () => {
     expect(stands('n2', 100)).toEqual(['election-timeout']);
     expect(stands('n2', 20, beats(lead().at(500), 550))).toEqual([]);
     expect(stands('n2', 150)).toEqual([]);
   });
 
-  test('a server that has just started waits, too', () => {
+  test('requires a full timeout after a restart', () => {
     const restarted = beats(lead(), 1000).restart('n2');
     expect(stands('n2', 100, restarted)).toEqual(['election-timeout']);
     expect(stands('n2', 250, beats(lead(), 1000).restart('n2'))).toEqual([]);
   });
 
-  test('timeouts that are always the same are told, and those that chance draws are not', () => {
+  test('reports constant timeouts, but not varied ones', () => {
     const elections = (timeouts: readonly number[]): readonly string[] => {
       const run = new HandWrittenRaftRun().restart('n1');
       for (const [i, timeout] of timeouts.entries())
@@ -46,7 +46,7 @@ describe('election-timeout', () => {
     expect(elections(alike.with(6, 340))).toEqual([]);
   });
 
-  test('what an old leader says, what leaves late, and a fast clock are no reason to wait', () => {
+  test('allows for stale heartbeats, delayed sends and fast clocks', () => {
     const old = beats(lead(), 1000).at(1300).elect('n3', 2, ['n2']);
     old.at(old.now + 200).exchange(old.append('n1', 'n2', 1, [0, 0]), createAppendRefusal(2));
     old.at(old.now + 100).requestVote('n2', 'n1', 3);
@@ -61,7 +61,7 @@ describe('election-timeout', () => {
   });
 });
 
-describe('what resets the election timer', () => {
+describe('the election timer', () => {
   const standsAt = (run: HandWrittenRaftRun, at: number, term: number): readonly string[] => {
     run.at(at).requestVote('n2', 'n3', term);
     return run.brokenTimerRules;
@@ -71,7 +71,7 @@ describe('what resets the election timer', () => {
     return run.exchange(run.requestVote('n1', 'n2', 1), reply);
   };
 
-  test('a granted vote does, but not a refused one, nor the same vote again', () => {
+  test('is reset by granting a vote, but not by refusing or repeating one', () => {
     expect(standsAt(asked(createGrant(1)), 100, 2)).toEqual(['election-timeout']);
     expect(standsAt(asked(createVoteRefusal(1)), 100, 2)).toEqual([]);
     const again = asked(createGrant(1)).at(200);
@@ -79,13 +79,13 @@ describe('what resets the election timer', () => {
     expect(standsAt(again, 300, 2)).toEqual([]);
   });
 
-  test('an AppendEntries does, even if the logs do not match', () => {
+  test("is reset by AppendEntries, even if the logs don't match", () => {
     const run = lead().at(300);
     run.exchange(run.append('n1', 'n2', 1, [4, 1]), createAppendRefusal(1));
     expect(standsAt(run, 400, 2)).toEqual(['election-timeout']);
   });
 
-  test('an election does, but a slow save may have held its requests back', () => {
+  test('is reset by starting an election, whose requests a slow save may delay', () => {
     const first = new HandWrittenRaftRun();
     standsAt(first, 0, 1);
     expect(standsAt(first, 100, 2)).toEqual(['election-timeout']);
@@ -105,7 +105,7 @@ describe('what resets the election timer', () => {
     expect(standsAt(slow, 220, 2)).toEqual([]);
   });
 
-  test('TimeoutNow of the current term ends the wait, but one of an older term does not', () => {
+  test('is bypassed by a TimeoutNow from the current term, but not from an older one', () => {
     const told = (term: number): readonly string[] => {
       const run = beats(new HandWrittenRaftRun().elect('n1', 2, ['n2', 'n3']), 300, 2);
       run.deliver(run.at(340).ask('n1', 'n2', 'TimeoutNow', { term, leaderId: 'n1' }));
@@ -123,12 +123,12 @@ describe('starts-election', () => {
       .brokenTimerRules;
   const vote = { term: 2, candidateId: 'n3', lastLogIndex: 0, lastLogTerm: 0 };
 
-  test('a server may wait for twice the longest timeout, but not much longer', () => {
+  test('allows waiting for twice ELECTION_TIMEOUT_MAX, but not much longer', () => {
     expect(refusesAt(1100)).toEqual([]);
     expect(refusesAt(1300)).toEqual(['starts-election']);
   });
 
-  test('a pause, a clock that was slow, and a pre-vote excuse it', () => {
+  test('allows a longer wait after a pause, a slow clock or a pre-vote', () => {
     const life = { node: 'n2', life: 1 };
     const paused = lead().emit({ type: 'pause', ...life });
     expect(refusesAt(3000, paused.at(2500).emit({ type: 'resume', ...life }))).toEqual([]);
@@ -144,12 +144,12 @@ describe('starts-election', () => {
   });
 });
 
-describe('what a leader answers', () => {
+describe('reports-status, accepts-proposals', () => {
   const event = { node: 'n1', life: 1, call: 99 };
   const status = (run: HandWrittenRaftRun, term: number, isLeader: boolean): HandWrittenRaftRun =>
     run.emit({ type: 'return', ...event, method: 'status', value: { term, isLeader } });
 
-  test('status is wrong with an old term, without votes, or if it hides a leader', () => {
+  test('reports a status with an outdated term or the wrong isLeader', () => {
     const wrong = ['reports-status'];
     expect(status(lead(), 1, true).brokenRulesOnRequest).toEqual([]);
     expect(status(lead(), 0, false).brokenRulesOnRequest).toEqual(wrong);
@@ -158,7 +158,7 @@ describe('what a leader answers', () => {
     expect(beats(status(lead(), 1, false), 50).brokenRulesOnRequest).toEqual([]);
   });
 
-  test('a leader refuses a proposal only if it has given up, or is handing over', () => {
+  test('a leader may refuse a proposal only when stepping down or transferring leadership', () => {
     const refuses = (run: HandWrittenRaftRun, leadsOnFor: number): readonly string[] =>
       beats(run.propose('n1', 0, null), run.now + leadsOnFor).brokenRules;
     const leaving = (): HandWrittenRaftRun =>

@@ -18,7 +18,7 @@ const voted = (): HandWrittenRaftRun => {
 };
 
 describe('one-vote', () => {
-  test('a second candidate of the term is told, with both votes', () => {
+  test('reports a vote for a second candidate, and cites both votes', () => {
     const run = voted().at(20);
     const second = run.deliver(run.requestVote('n3', 'n2', 1));
     run.reply(second, createGrant(1));
@@ -31,17 +31,17 @@ describe('one-vote', () => {
     ]);
   });
 
-  test('who asks for votes has voted for itself', () => {
+  test('treats requesting votes as a self-vote', () => {
     const run = voted();
     run.requestVote('n2', 'n3', 1);
     expect(run.brokenRules).toEqual(['one-vote']);
   });
 
-  test('a disk that says another vote is told', () => {
+  test('reports saving a different vote in the same term', () => {
     expect(voted().save('n2', { votedFor: 'n3' }).brokenRules).toEqual(['one-vote']);
   });
 
-  test('the same candidate again, and another in the next term, are right', () => {
+  test('allows repeating a vote, and voting for another candidate in the next term', () => {
     const run = voted();
     run.reply(run.deliver(run.requestVote('n1', 'n2', 1)), createGrant(1));
     const next = run.deliver(run.requestVote('n3', 'n2', 2));
@@ -49,7 +49,7 @@ describe('one-vote', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a life that crashed before it saved its own vote had not voted', () => {
+  test('ignores a self-vote that was lost in a crash before it was saved', () => {
     const run = new HandWrittenRaftRun();
     run.requestVote('n2', 'n3', 1);
     run.restart('n2');
@@ -60,30 +60,30 @@ describe('one-vote', () => {
 });
 
 describe('keeps-vote, term-never-falls', () => {
-  test('a vote that is wiped from the disk in its term is told', () => {
+  test('reports erasing a saved vote within its term', () => {
     expect(voted().save('n2', { votedFor: null }).brokenRules).toEqual(['keeps-vote']);
   });
 
-  test('a new life that wipes it has forgotten it', () => {
+  test('also reports restores-from-disk if the vote is erased after a restart', () => {
     const run = voted().restart('n2').save('n2', { votedFor: null });
     expect(run.brokenRules).toEqual(['restores-from-disk', 'keeps-vote']);
   });
 
-  test('a term that falls is told', () => {
+  test('reports a decrease in the saved term', () => {
     const run = voted()
       .save('n2', { currentTerm: 3, votedFor: null })
       .save('n2', { currentTerm: 2 });
     expect(run.brokenRules).toEqual(['term-never-falls']);
   });
 
-  test('the new term first, and then the vote, in two saves, is right', () => {
+  test('allows saving the new term first and the vote separately', () => {
     const run = voted().save('n2', { currentTerm: 2 }).save('n2', { votedFor: 'n3' });
     expect(run.brokenRules).toEqual([]);
   });
 });
 
 describe('vote-durable, term-durable', () => {
-  test('a vote that leaves before it is saved is told, and a term', () => {
+  test('reports a vote sent before the term or the vote is saved', () => {
     const run = new HandWrittenRaftRun();
     run.reply(run.deliver(run.requestVote('n1', 'n2', 1)), createGrant(1));
     expect(run.brokenRules).toEqual(['term-durable']);
@@ -92,7 +92,7 @@ describe('vote-durable, term-durable', () => {
     expect(second.brokenRules).toEqual(['vote-durable']);
   });
 
-  test('a leader that counts its own vote has it on the disk', () => {
+  test('requires a candidate to save its own vote before counting it', () => {
     const run = new HandWrittenRaftRun();
     const came = run.deliver(run.requestVote('n1', 'n2', 1));
     run.save('n2', { currentTerm: 1, votedFor: 'n1' }).deliver(run.reply(came, createGrant(1)));
@@ -100,7 +100,7 @@ describe('vote-durable, term-durable', () => {
     expect(run.brokenRules).toEqual(['term-durable']);
   });
 
-  test('entries are not accepted in a term that is not on the disk; a heartbeat may be', () => {
+  test('requires a saved term for accepting entries, but not for heartbeats', () => {
     const run = new HandWrittenRaftRun().elect('n1', 1, ['n2']);
     const log = run.proposeAndSave('n1', 1, [], 'x1');
     run.exchange(run.append('n1', 'n3', 1, [0, 0]), createAppendSuccess(1));
@@ -110,7 +110,7 @@ describe('vote-durable, term-durable', () => {
     expect(run.brokenRules).toEqual(['term-durable']);
   });
 
-  test('a newer term on the disk will do, and a refusal needs nothing', () => {
+  test('allows a vote if a newer term is on disk, and a refusal without a save', () => {
     const run = new HandWrittenRaftRun();
     const first = run.deliver(run.requestVote('n1', 'n2', 1));
     const second = run.deliver(run.requestVote('n3', 'n2', 2));
@@ -143,7 +143,7 @@ describe('up-to-date, grants-vote', () => {
   };
 
   test.each([[[0, 0]], [[1, 1]], [[5, 1]], [[1, 2]]] as const)(
-    'a vote for a candidate whose log ends at %j is told',
+    'reports a vote for a candidate whose log ends at %j',
     (end) => {
       expect(asked(end, true)).toEqual(['up-to-date']);
       expect(asked(end, false)).toEqual([]);
@@ -151,14 +151,14 @@ describe('up-to-date, grants-vote', () => {
   );
 
   test.each([[[2, 2]], [[3, 2]], [[1, 3]]] as const)(
-    'a candidate whose log ends at %j is owed the vote',
+    'a candidate whose log ends at %j must get the vote',
     (end) => {
       expect(asked(end, true)).toEqual([]);
       expect(asked(end, false)).toEqual(['grants-vote']);
     },
   );
 
-  test('who may have granted another, and has not answered, may refuse', () => {
+  test('allows a refusal while another RequestVote is pending', () => {
     const run = new HandWrittenRaftRun();
     const first = run.deliver(run.requestVote('n1', 'n2', 1));
     run.reply(run.deliver(run.requestVote('n3', 'n2', 1)), createVoteRefusal(1));
@@ -166,14 +166,14 @@ describe('up-to-date, grants-vote', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('who has asked for votes itself may refuse, and so may who has voted', () => {
+  test('allows a candidate to refuse a rival', () => {
     const run = new HandWrittenRaftRun();
     run.requestVote('n2', 'n1', 1);
     run.reply(run.deliver(run.requestVote('n3', 'n2', 1)), createVoteRefusal(1));
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('who has saved a vote for itself may refuse before it asks; not by an older vote', () => {
+  test('a saved self-vote justifies a refusal, unless it is from an older term', () => {
     const run = new HandWrittenRaftRun().save('n2', { currentTerm: 1, votedFor: 'n2' });
     run.reply(run.deliver(run.requestVote('n3', 'n2', 1)), createVoteRefusal(1));
     expect(run.brokenRules).toEqual([]);
@@ -182,7 +182,7 @@ describe('up-to-date, grants-vote', () => {
     expect(run.at(run.now + 10).brokenRules).toEqual(['grants-vote']);
   });
 
-  test('who starts an election of that term a moment later may have refused for it', () => {
+  test('allows a refusal just before the server starts its own election in that term', () => {
     const refuses = (): HandWrittenRaftRun => {
       const run = new HandWrittenRaftRun();
       run.reply(run.deliver(run.requestVote('n3', 'n2', 1)), createVoteRefusal(1));
@@ -197,13 +197,13 @@ describe('up-to-date, grants-vote', () => {
     expect(refuses().at(20).brokenRules).toEqual(['grants-vote']);
   });
 
-  test('a server that does not take over a newer term owes its vote all the same', () => {
+  test('reports a refusal by a server that fails to adopt the newer term', () => {
     const run = new HandWrittenRaftRun();
     run.reply(run.deliver(run.requestVote('n3', 'n2', 4)), createVoteRefusal(0));
     expect(run.brokenRules).toContain('grants-vote');
   });
 
-  test('who has voted for a candidate owes it the same answer when it asks again', () => {
+  test('requires granting the vote again when the same candidate retries', () => {
     const asksAgain = (reply: ReturnType<typeof createGrant>): readonly string[] => {
       const run = new HandWrittenRaftRun();
       const first = run.deliver(run.requestVote('n1', 'n2', 1));
@@ -216,7 +216,7 @@ describe('up-to-date, grants-vote', () => {
     expect(asksAgain(createVoteRefusal(1))).toEqual(['grants-vote']);
   });
 
-  test('a server that hears a leader may refuse where the story allows it', () => {
+  test('allows a refusal if the scenario sets the stickiness option', () => {
     const run = new HandWrittenRaftRun({ stickiness: true });
     run.reply(run.deliver(run.requestVote('n3', 'n2', 1)), createVoteRefusal(0));
     expect(run.brokenRules).toEqual([]);
@@ -230,13 +230,13 @@ describe('candidate-log', () => {
     return run.brokenRules;
   };
 
-  test('a claim of less, of more, or of an entry that is not, is told', () => {
+  test('reports a claimed last entry that is too early, too late or nonexistent', () => {
     expect(claims([1, 1])).toEqual(['candidate-log']);
     expect(claims([3, 2])).toEqual(['candidate-log']);
     expect(claims([2, 1])).toEqual(['candidate-log']);
   });
 
-  test('the end of the log is right, also of one that an unanswered request may have cut', () => {
+  test('allows the actual last entry, even after truncation by a pending request', () => {
     expect(claims([2, 2])).toEqual([]);
     const run = withLog().elect('n1', 3, ['n3'], [1, 1]);
     const log = run.proposeAndSave('n1', 3, [createEntry(1, 'x1')], 'y2');
@@ -245,7 +245,7 @@ describe('candidate-log', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a new life that claims an empty log has forgotten it', () => {
+  test('reports restores-from-disk if a restarted server claims an empty log', () => {
     const run = withLog().restart('n2').save('n2', { currentTerm: 3, votedFor: 'n2' });
     run.requestVote('n2', 'n1', 3, [0, 0]);
     expect(run.brokenRules).toEqual(['restores-from-disk', 'candidate-log']);
@@ -253,7 +253,7 @@ describe('candidate-log', () => {
 });
 
 describe('new-term', () => {
-  test('a new life that goes on with the campaign of another is told', () => {
+  test('reports resuming an election after a restart', () => {
     const run = new HandWrittenRaftRun()
       .save('n1', { currentTerm: 1, votedFor: 'n1' })
       .restart('n1');
@@ -261,13 +261,13 @@ describe('new-term', () => {
     expect(run.brokenRules).toEqual(['new-term']);
   });
 
-  test('a term that was led in another life is not led again', () => {
+  test('reports leading the same term again after a restart', () => {
     const run = new HandWrittenRaftRun().elect('n1', 1, ['n2']).restart('n1');
     run.append('n1', 'n2', 1, [0, 0]);
     expect(run.brokenRules).toContain('new-term');
   });
 
-  test('asking again in one life is right, and so is a term that was only heard of', () => {
+  test('allows retries, and an election in a saved term without an earlier vote', () => {
     const run = new HandWrittenRaftRun().save('n1', { currentTerm: 1, votedFor: 'n1' });
     run.requestVote('n1', 'n2', 1);
     run.requestVote('n1', 'n2', 1);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createDice } from '#harness';
 import { majorityIndexOf } from './majority-index.ts';
 
-test('counting finds the index that sorting finds, also if some servers are not listed', () => {
+test('majorityIndexOf agrees with sorting, even if some servers are not listed', () => {
   const dice = createDice('majority', '');
   for (let i = 0; i < 2000; i++) {
     const servers = dice.integer(1, 7);

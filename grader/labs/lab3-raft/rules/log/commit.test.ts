@@ -18,7 +18,7 @@ function onTwo(): { run: HandWrittenRaftRun; log: readonly Entry[] } {
 }
 
 describe('commit-majority', () => {
-  test('two of five are told, in leaderCommit and in what is applied', () => {
+  test('reports committing or applying an entry that only two of five servers have', () => {
     const { run } = onTwo();
     run.append('n1', 'n3', 1, [2, 1], [], 2);
     expect(run.brokenRules).toEqual(['commit-majority']);
@@ -26,7 +26,7 @@ describe('commit-majority', () => {
     expect(onTwo().run.apply('n1', 1, 'x1').brokenRules).toEqual(['commit-majority']);
   });
 
-  test('an acknowledgement of an older term does not count', () => {
+  test("doesn't count an acknowledgment from an older term", () => {
     const { run, log } = onTwo();
     const came = run.deliver(run.append('n1', 'n3', 1, [0, 0], log));
     const late = run.save('n3', { log: createLog(log) }).reply(came, createAppendSuccess(1));
@@ -38,7 +38,7 @@ describe('commit-majority', () => {
     expect(run.brokenRules).toEqual(['commit-majority']);
   });
 
-  test('three of five are a majority, and the leader need not have saved its own', () => {
+  test("allows any majority, even one that doesn't include the leader", () => {
     const { run, log } = onTwo();
     run.replicate('n1', 'n3', 1, log).append('n1', 'n4', 1, [2, 1], [], 2);
     expect(run.apply('n1', 1, 'x1').brokenRules).toEqual([]);
@@ -61,20 +61,20 @@ describe('commit-own-term, commit-self-durable', () => {
     return { run: run.replicate('n1', 'n2', 2, log), log };
   };
 
-  test('an entry of an older term, on a majority, is told', () => {
+  test("reports committing an older term's entry by counting replicas", () => {
     const { run } = oldEntry();
     run.append('n1', 'n2', 2, [1, 1], [], 1);
     expect(run.brokenRules).toEqual(['commit-own-term']);
   });
 
-  test('below an entry of its own term it is committed', () => {
+  test("allows committing an older entry along with one from the leader's term", () => {
     const { run, log } = oldEntry();
     const longer = run.proposeAndSave('n1', 2, log, 'x2');
     run.replicate('n1', 'n2', 2, longer, 1).append('n1', 'n2', 2, [2, 2], [], 2);
     expect(run.apply('n1', 1, 'x1').brokenRules).toEqual([]);
   });
 
-  test('a leader that counts a copy of its own that it has not saved is told', () => {
+  test('reports a leader that counts its own unsaved copy', () => {
     const run = new HandWrittenRaftRun()
       .elect('n1', 1, ['n2', 'n3'])
       .propose('n1', 'x1', { index: 1, term: 1 });
@@ -93,14 +93,14 @@ describe('commit-min, apply-committed', () => {
     return { run: run.replicate('n1', 'n3', 1, log.slice(0, sent)), log };
   };
 
-  test('an entry that no leaderCommit covers is told', () => {
+  test('reports applying an entry beyond leaderCommit', () => {
     const { run } = follower(2);
     run.exchange(run.append('n1', 'n3', 1, [2, 1], [], 1), createAppendSuccess(1));
     expect(run.apply('n3', 1, 'x1').brokenRules).toEqual([]);
     expect(run.apply('n3', 2, 'x2').brokenRules).toEqual(['apply-committed']);
   });
 
-  test('leaderCommit counts as far as the log agrees: a refused request says nothing of it', () => {
+  test("reports applying an unmatched entry because of a refused request's leaderCommit", () => {
     const run = new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
     const tail = run.proposeAndSave('n1', 1, [], 'x1');
     run.elect('n2', 2, ['n3']);
@@ -113,7 +113,7 @@ describe('commit-min, apply-committed', () => {
     expect(run.brokenRules).toEqual(['commit-min', 'state-machine-safety']);
   });
 
-  test('the entries of this request, of one before, and of one not answered yet, agree', () => {
+  test('allows applying entries matched by an earlier or a pending request', () => {
     const { run, log } = follower(1);
     run.exchange(run.append('n1', 'n3', 1, [0, 0], [], 2), createAppendSuccess(1));
     expect(run.apply('n3', 1, 'x1').brokenRules).toEqual([]);
@@ -128,7 +128,7 @@ describe('apply-order, restore-forward, state-machine-safety', () => {
     return run.replicate('n1', 'n3', 1, log).apply('n1', 1, 'x1');
   };
 
-  test('an index twice, or one too far, is told', () => {
+  test('reports a repeated or skipped index', () => {
     expect(applied().apply('n1', 1, 'x1').brokenRules).toEqual(['apply-order']);
     const { run, log } = onTwo();
     expect(run.replicate('n1', 'n3', 1, log).apply('n1', 2, 'x2').brokenRules).toEqual([
@@ -136,18 +136,18 @@ describe('apply-order, restore-forward, state-machine-safety', () => {
     ]);
   });
 
-  test('another command than was applied elsewhere, or committed, is told', () => {
+  test('reports applying a command other than the committed one', () => {
     expect(applied().apply('n1', 2, 'other').brokenRules).toEqual(['state-machine-safety']);
   });
 
-  test('one after the other, and again in a new life, is right', () => {
+  test('allows applying in order, and starting over after a restart', () => {
     const run = applied().apply('n1', 2, 'x2').restart('n1');
     const beat = run.deliver(run.append('n2', 'n1', 1, [2, 1], [], 2, true));
     run.reply(beat, createAppendSuccess(1));
     expect(run.apply('n1', 1, 'x1').apply('n1', 2, 'x2').brokenRules).toEqual([]);
   });
 
-  test('a restore that goes back is told; forwards it is right', () => {
+  test('reports restoring an earlier state, but not a later one', () => {
     const data = { applied: 1, history: 0, ballast: '' };
     const back = applied().apply('n1', 2, 'x2');
     back.restore('n1', [1, 1], data);
@@ -179,12 +179,12 @@ describe('tells-commit-index', () => {
     return run.brokenRules;
   };
 
-  test('a leader that takes back what it had committed is told', () => {
+  test('reports a leaderCommit below what the leader had already applied', () => {
     expect(leads(2, 0)).toEqual(['tells-commit-index']);
     expect(leads(2, 2)).toEqual([]);
   });
 
-  test('before a follower has answered, a leader need not say how far it is', () => {
+  test('allows a low leaderCommit until the follower has replied', () => {
     expect(leads(0, 0)).toEqual([]);
   });
 });
@@ -193,7 +193,7 @@ test.each([
   ['has applied nothing', ['follows-commit']],
   ['applies it late', []],
   ['crashes', []],
-])('follows-commit: a follower that is told of a commit, and %s', (what, broken) => {
+])('follows-commit: a follower that learns of a commit and %s', (what, broken) => {
   const run = new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
   run.replicate('n1', 'n2', 1, run.proposeAndSave('n1', 1, [], 'x1'));
   run.deliver(

@@ -28,7 +28,7 @@ function divided(): { run: HandWrittenRaftRun; log: readonly Entry[]; other: rea
 }
 
 describe('consistency-check', () => {
-  test('entries that are accepted behind a gap are told', () => {
+  test('reports accepting entries after a gap', () => {
     const { run, log } = three();
     const came = run.deliver(run.append('n1', 'n3', 1, [2, 1], log.slice(2)));
     run.reply(came, createAppendSuccess(1));
@@ -39,20 +39,20 @@ describe('consistency-check', () => {
     );
   });
 
-  test('a heartbeat is checked too', () => {
+  test('also checks heartbeats', () => {
     const { run } = three();
     run.exchange(run.append('n1', 'n3', 1, [3, 1]), createAppendSuccess(1));
     expect(run.brokenRules).toEqual(['consistency-check']);
   });
 
-  test('entries that are saved at another place than they came for are told', () => {
+  test('reports entries saved at the wrong index', () => {
     const { run, log } = three();
     run.deliver(run.append('n1', 'n3', 1, [2, 1], log.slice(2)));
     run.save('n3', { log: createLog(log.slice(2)) });
     expect(run.brokenRules).toContain('consistency-check');
   });
 
-  test('what stands behind the snapshot matches, and so does a log that was cut since', () => {
+  test('treats a prevLogIndex that the snapshot covers as a match', () => {
     const { run, log } = three();
     for (const [i, { command }] of log.entries()) run.apply('n1', i + 1, command);
     run.violations.length = 0;
@@ -65,14 +65,14 @@ describe('consistency-check', () => {
 });
 
 describe('ack-durable', () => {
-  test('an acknowledgement that leaves before the entries are saved is told', () => {
+  test('reports an acknowledgment sent before the entries are saved', () => {
     const { run, log } = three();
     run.exchange(run.append('n1', 'n3', 1, [0, 0], log), createAppendSuccess(1));
     expect(run.brokenRules).toEqual(['ack-durable']);
     expect(run.violations[0]?.text).toContain(`didn't include "log"`);
   });
 
-  test('a part of them is not enough, and neither is a prefix in memory', () => {
+  test('reports acknowledging entries that are partly saved or only in memory', () => {
     const { run, log } = three();
     const came = run.deliver(run.append('n1', 'n3', 1, [0, 0], log));
     run.save('n3', { log: createLog(log.slice(0, 2)) }).reply(came, createAppendSuccess(1));
@@ -84,7 +84,7 @@ describe('ack-durable', () => {
     expect(pipelined.run.brokenRules).toEqual(['ack-durable']);
   });
 
-  test('a batch may hold what a later leader has put in their place', () => {
+  test('allows acknowledging entries that a later leader has since replaced', () => {
     const { run, log, other } = divided();
     const late = run.deliver(run.append('n1', 'n2', 1, [0, 0], log));
     const came = run.deliver(run.append('n3', 'n2', 2, [0, 0], other));
@@ -96,7 +96,7 @@ describe('ack-durable', () => {
 });
 
 describe('accepts-matching-entries', () => {
-  test('a refusal of what matches is told', () => {
+  test('reports a refusal when the logs match', () => {
     const { run } = three();
     run.exchange(run.append('n1', 'n2', 1, [2, 1]), createAppendRefusal(1));
     expect(run.brokenRules).toEqual(['accepts-matching-entries']);
@@ -105,13 +105,13 @@ describe('accepts-matching-entries', () => {
     expect(first.violations[0]?.text).toMatch(/although every log matches at index 0\.$/);
   });
 
-  test('a new life that refuses the end of its own log has forgotten it', () => {
+  test('reports restores-from-disk if a restarted server refuses its own last entry', () => {
     const { run } = three();
     run.restart('n2').exchange(run.append('n1', 'n2', 1, [3, 1]), createAppendRefusal(1));
     expect(run.brokenRules).toEqual(['restores-from-disk', 'accepts-matching-entries']);
   });
 
-  test('a gap, another entry, and what a request may have cut are refused rightly', () => {
+  test('allows refusing a mismatched entry or a request from an older term', () => {
     const { run, log, other } = divided();
     run.exchange(run.append('n3', 'n2', 2, [1, 2]), createAppendRefusal(2));
     run.deliver(run.append('n3', 'n2', 2, [0, 0], other));
@@ -121,8 +121,8 @@ describe('accepts-matching-entries', () => {
   });
 });
 
-describe('a refusal that was late', () => {
-  test('what matches by the time of the answer, and did not when it came, may be refused', () => {
+describe('delayed refusals', () => {
+  test("allows refusing a request that didn't match on arrival, even if it does now", () => {
     const { run, log } = three();
     const beat = run.deliver(run.append('n1', 'n3', 1, [3, 1]));
     const came = run.deliver(run.append('n1', 'n3', 1, [0, 0], log));
@@ -133,7 +133,7 @@ describe('a refusal that was late', () => {
 });
 
 describe('truncate-on-conflict, leader-append-only', () => {
-  test('a late, short request that cuts what follows is told', () => {
+  test('reports truncation by a delayed request with fewer entries', () => {
     const { run, log } = three();
     run.deliver(run.append('n1', 'n2', 1, [0, 0], log.slice(0, 1)));
     run.save('n2', { log: createLog(log.slice(0, 1)) });
@@ -141,7 +141,7 @@ describe('truncate-on-conflict, leader-append-only', () => {
     expect(run.violations[0]?.text).toContain('removes entry 2');
   });
 
-  test('so is a heartbeat that cuts, and nothing at all', () => {
+  test('reports truncation by a heartbeat, or without any request', () => {
     const { run, log } = three();
     run.deliver(run.append('n1', 'n2', 1, [1, 1]));
     run.save('n2', { log: createLog(log.slice(0, 1)) });
@@ -150,7 +150,7 @@ describe('truncate-on-conflict, leader-append-only', () => {
     expect(idle.brokenRules).toEqual(['truncate-on-conflict']);
   });
 
-  test('a request of an older term cuts nothing', () => {
+  test('reports truncation by a request from an older term', () => {
     const { run, log, other } = divided();
     const came = run.deliver(run.append('n3', 'n2', 2, [0, 0], other));
     run
@@ -161,20 +161,20 @@ describe('truncate-on-conflict, leader-append-only', () => {
     expect(run.brokenRules).toEqual(['refuses-old-terms', 'truncate-on-conflict']);
   });
 
-  test('a leader that loses entries is told as such', () => {
+  test('reports leader-append-only when a leader removes entries', () => {
     const { run, log } = three();
     run.save('n1', { log: createLog(log.slice(0, 2)) });
     expect(run.brokenRules).toEqual(['leader-append-only', 'truncate-on-conflict']);
   });
 
-  test('a new life that begins a new log has forgotten the old one', () => {
+  test('reports restores-from-disk if a restarted server overwrites its log', () => {
     const { run, log } = three();
     run.restart('n2').deliver(run.append('n1', 'n2', 1, [0, 0], log.slice(0, 1)));
     run.save('n2', { log: createLog([]) });
     expect(run.brokenRules).toContain('restores-from-disk');
   });
 
-  test('a conflict cuts, in an entry or at prevLogIndex', () => {
+  test('allows truncation on a conflict in the entries or at prevLogIndex', () => {
     const { run, other } = divided();
     run.deliver(run.append('n3', 'n2', 2, [0, 0], other));
     run.save('n2', { currentTerm: 2, votedFor: null, log: createLog(other) });
@@ -185,7 +185,7 @@ describe('truncate-on-conflict, leader-append-only', () => {
     expect(prev.run.brokenRules).toEqual([]);
   });
 
-  test('a leader that shows another log in one term is told', () => {
+  test('reports a leader whose requests contradict each other within a term', () => {
     const { run } = three();
     run.append('n1', 'n3', 1, [0, 0], [createEntry(1, 'x1')]);
     run.append('n1', 'n3', 1, [1, 0]);
@@ -194,7 +194,7 @@ describe('truncate-on-conflict, leader-append-only', () => {
 });
 
 describe('log-matching, entry-origin', () => {
-  test('an entry with another command, or another past, is told', () => {
+  test('reports an entry with a different command or predecessor', () => {
     const { run, log } = three();
     run.append('n1', 'n3', 1, [0, 0], [createEntry(1, 'x2')]);
     expect(run.brokenRules).toEqual(['log-matching']);
@@ -207,7 +207,7 @@ describe('log-matching, entry-origin', () => {
     expect(saved.run.brokenRules).toContain('log-matching');
   });
 
-  test('an entry of a term that its server did not lead is told', () => {
+  test("reports an entry created by a server that didn't lead its term", () => {
     const { run, log } = three();
     run.save('n3', { log: createLog([...log, createEntry(1, 'x4')]) });
     expect(run.brokenRules).toEqual(['entry-origin', 'log-holds-proposals']);
@@ -216,7 +216,7 @@ describe('log-matching, entry-origin', () => {
     expect(sent.brokenRules).toContain('entry-origin');
   });
 
-  test('a candidate that has voted for itself may have its first entry on the disk already', () => {
+  test('allows a candidate to save an entry before it is seen to lead', () => {
     const run = new HandWrittenRaftRun().save('n1', { currentTerm: 1, votedFor: 'n1' });
     run.requestVote('n1', 'n2', 1);
     run.startProposal('n1', 'x1');

@@ -11,7 +11,7 @@ import {
 const led = (): HandWrittenRaftRun => new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
 
 describe('names-own-entry', () => {
-  test('a prevLogIndex that names no entry is told, and a term at 0', () => {
+  test('reports a nonexistent previous entry, and a nonzero term at index 0', () => {
     const run = led().elect('n2', 2, ['n3']);
     run.append('n2', 'n3', 2, [4, 1]);
     expect(run.brokenRules).toEqual(['names-own-entry']);
@@ -20,7 +20,7 @@ describe('names-own-entry', () => {
     expect(zero.brokenRules).toContain('names-own-entry');
   });
 
-  test('an own entry that nobody has seen is right', () => {
+  test("allows a previously unseen entry from the leader's own term", () => {
     const run = led();
     run.append('n1', 'n2', 1, [4, 1]);
     expect(run.brokenRules).toEqual([]);
@@ -35,7 +35,7 @@ describe('leader-completeness', () => {
     return { run: run.replicate('n1', 'n2', 1, log), log };
   };
 
-  test('a leader that lacks what was committed is told, by its disk and what it sends', () => {
+  test("detects a missing committed entry from a leader's disk or its requests", () => {
     const { run } = committed();
     run.elect('n3', 2, ['n2']);
     expect(run.brokenRules).toEqual(['up-to-date', 'leader-completeness']);
@@ -45,7 +45,7 @@ describe('leader-completeness', () => {
     expect(run.brokenRules).toEqual(['leader-completeness']);
   });
 
-  test('a deposed leader may have another entry where one was committed later', () => {
+  test('allows a deposed leader to conflict with an entry committed later', () => {
     const run = led();
     const tail = run.proposeAndSave('n1', 1, [], 'x1');
     run.elect('n2', 2, ['n3']);
@@ -55,7 +55,7 @@ describe('leader-completeness', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a leader that has it is right', () => {
+  test('is not reported for a leader that has the committed entry', () => {
     const { run } = committed();
     expect(run.elect('n2', 2, ['n3'], [1, 1]).brokenRules).toEqual(['consistency-check']);
   });
@@ -76,7 +76,7 @@ describe('next-index-backs-off', () => {
     return run.brokenRules;
   };
 
-  test('the same question, asked seven times in vain, is told', () => {
+  test('reports seven refusals of the same prevLogIndex', () => {
     expect(asks(7, 10)).toEqual(['next-index-backs-off']);
   });
 
@@ -96,12 +96,12 @@ describe('next-index-backs-off', () => {
     expect(proof.find(({ isFocus }) => isFocus)?.text).toMatch(focus);
   });
 
-  test('six times may be, and many that were under way together', () => {
+  test('allows six refusals, or more if the requests were in flight together', () => {
     expect(asks(6, 10)).toEqual([]);
     expect(asks(20, 0)).toEqual([]);
   });
 
-  test('while a snapshot is under way a leader may wait for it, and beat', () => {
+  test('allows refused heartbeats while a snapshot is in flight', () => {
     const beats = (isAnswered: boolean, apart = 25, count = 40): readonly string[] => {
       const run = led().save('n1', {
         snapshot: { lastIncludedIndex: 1, lastIncludedTerm: 1, data: {} },
@@ -122,33 +122,33 @@ describe('next-index-backs-off', () => {
 });
 
 describe('propose-index', () => {
-  test('a place that another command has is told', () => {
+  test('reports returning a position that holds a different command', () => {
     const run = led();
     run.proposeAndSave('n1', 1, [], 'x1');
     expect(run.propose('n1', 'x2', { index: 1, term: 1 }).brokenRules).toEqual(['propose-index']);
   });
 
-  test('a place that is promised to the same command twice is told', () => {
+  test('reports returning the same position twice, even for the same command', () => {
     const run = led();
     run.proposeAndSave('n1', 1, [], 'x1');
     expect(run.propose('n1', 'x1', { index: 1, term: 1 }).brokenRules).toEqual(['propose-index']);
   });
 
-  test('a place where something else is committed, in that term or before, is told', () => {
+  test('reports returning an index that was committed in an earlier term', () => {
     const run = led();
     const log = run.proposeAndSave('n1', 1, [], 'x1');
     run.replicate('n1', 'n2', 1, log).elect('n2', 2, ['n1'], [1, 1]);
     expect(run.propose('n2', 'y1', { index: 1, term: 2 }).brokenRules).toEqual(['propose-index']);
   });
 
-  test('a deposed leader may promise a place where something was committed in a later term', () => {
+  test('allows a deposed leader to return an index committed in a later term', () => {
     const run = led().elect('n2', 2, ['n3']);
     const log = run.proposeAndSave('n2', 2, [], 'y1');
     run.replicate('n2', 'n3', 2, log);
     expect(run.propose('n1', 'x1', { index: 1, term: 1 }).brokenRules).toEqual([]);
   });
 
-  test('a promise before the save is right', () => {
+  test('allows propose to return before the entry is saved', () => {
     const run = led().propose('n1', 'x1', { index: 1, term: 1 });
     run.save('n1', { log: createLog([createEntry(1, 'x1')]) });
     expect(run.brokenRules).toEqual([]);
@@ -156,7 +156,7 @@ describe('propose-index', () => {
 });
 
 describe('log-holds-proposals', () => {
-  test('an entry that nobody proposed is told, and a second for one proposal', () => {
+  test('reports an entry without a proposal, and two entries for one proposal', () => {
     const run = led().save('n1', { log: createLog([createEntry(1, 'no-op')]) });
     expect(run.brokenRules).toEqual(['log-holds-proposals']);
     const twice = led();
@@ -175,7 +175,7 @@ describe('log-holds-proposals', () => {
     expect(twice.brokenRules).toEqual(['log-holds-proposals']);
   });
 
-  test('what was proposed twice may be there twice, and a puppet says what it likes', () => {
+  test('allows two entries for two equal proposals, and any entry from a puppet', () => {
     const run = led();
     run.proposeAndSave('n1', 1, run.proposeAndSave('n1', 1, [], 'x1'), 'x1');
     expect(run.brokenRules).toEqual([]);

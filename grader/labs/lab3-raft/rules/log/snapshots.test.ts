@@ -44,8 +44,8 @@ function trimmed(): { run: HandWrittenRaftRun; log: readonly Entry[] } {
   return { run, log };
 }
 
-describe('a snapshot on the disk', () => {
-  test('of what was applied, in one save with the log or before it, is right', () => {
+describe('saved snapshots', () => {
+  test('allows saving a snapshot of applied entries with or before the trimmed log', () => {
     expect(trimmed().run.brokenRules).toEqual([]);
     const { run, log } = applied();
     run
@@ -55,7 +55,7 @@ describe('a snapshot on the disk', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('no-gap-on-disk: a log that begins behind its snapshot is told', () => {
+  test('no-gap-on-disk: reports trimming the log before saving the snapshot', () => {
     const { run, log } = applied();
     run
       .save('n1', { log: createLog(log.slice(2), [2, 1]) })
@@ -63,20 +63,20 @@ describe('a snapshot on the disk', () => {
     expect(run.brokenRules).toEqual(['no-gap-on-disk']);
   });
 
-  test('snapshot-forward: an older one in its place is told', () => {
+  test('snapshot-forward: reports replacing a snapshot with an older one', () => {
     expect(trimmed().run.save('n1', { snapshot: snapshotAt(2) }).brokenRules).toEqual([
       'snapshot-forward',
       'no-gap-on-disk',
     ]);
   });
 
-  test('snapshot-applied: one of what was not applied is told', () => {
+  test('snapshot-applied: reports a snapshot of unapplied entries', () => {
     expect(applied().run.save('n1', { snapshot: snapshotAt(4) }).brokenRules).toEqual([
       'snapshot-applied',
     ]);
   });
 
-  test('snapshot-term: another term is told, in the snapshot and where the log begins', () => {
+  test('snapshot-term: reports a wrong lastIncludedTerm in the snapshot or the log', () => {
     expect(applied().run.save('n1', { snapshot: snapshotAt(3, 2) }).brokenRules[0]).toBe(
       'snapshot-term',
     );
@@ -88,10 +88,10 @@ describe('a snapshot on the disk', () => {
   });
 
   test.each([
-    ['of another index', stateAfter(2)],
-    ['of other commands', { ...stateAfter(3), history: 5 }],
-    ['that are no state', 'hello'],
-  ])('snapshot-content: data %s are told', (_, data) => {
+    ['from a different index', stateAfter(2)],
+    ['from different commands', { ...stateAfter(3), history: 5 }],
+    ['that is not a service state', 'hello'],
+  ])('snapshot-content: reports data %s', (_, data) => {
     const { run } = applied();
     expect(run.save('n1', { snapshot: snapshotAt(3, 1, data) }).brokenRules).toEqual([
       'snapshot-content',
@@ -108,13 +108,13 @@ describe('InstallSnapshot', () => {
     return run.brokenRules;
   };
 
-  test('install-durable: an answer before it is on the disk is told', () => {
+  test('install-durable: reports a reply sent before the snapshot is saved', () => {
     expect(installs(undefined)).toEqual(['install-durable']);
     expect(installs({ snapshot: snapshotAt(3) })).toEqual([]);
     expect(installs({ snapshot: snapshotAt(3), log: createLog([], [3, 1]) })).toEqual([]);
   });
 
-  test('install-durable: who has its last entry may ignore it, and so may a later term', () => {
+  test('install-durable: a follower with the last entry or a newer term need not save', () => {
     const { run } = trimmed();
     run.exchange(run.install('n1', 'n2', 1, [3, 1], stateAfter(3)), { term: 1 });
     const came = run.deliver(run.install('n1', 'n3', 1, [3, 1], stateAfter(3)));
@@ -122,7 +122,7 @@ describe('InstallSnapshot', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('snapshot-applied, -term, -content: what a leader sends is judged as well', () => {
+  test('snapshot-applied, -term, -content: also check the snapshots that a leader sends', () => {
     const { run } = trimmed();
     run.install('n1', 'n3', 1, [4, 2], stateAfter(2));
     expect(run.brokenRules).toEqual(['snapshot-term', 'snapshot-applied']);
@@ -137,7 +137,7 @@ describe('InstallSnapshot', () => {
     expect(run.brokenRules).toContain('keeps-later-entries');
   });
 
-  test('a log without the last entry of the snapshot is given up as a whole', () => {
+  test("allows discarding a log that lacks the snapshot's last entry", () => {
     const five = ['n1', 'n2', 'n3', 'n4', 'n5'];
     const run = new HandWrittenRaftRun({}, five).elect('n1', 1, ['n2', 'n3']);
     run.proposeAndSave('n1', 1, [], 'z1');
@@ -150,7 +150,7 @@ describe('InstallSnapshot', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('apply-committed: of a log that a snapshot contradicts, nothing is applied', () => {
+  test('apply-committed: reports applying from a log that conflicts with a snapshot', () => {
     const applies = (command: string): readonly string[] => {
       const run = new HandWrittenRaftRun({}, ['n1', 'n2', 'n3', 'n4', 'n5']).elect('n1', 1, [
         'n2',
@@ -167,7 +167,7 @@ describe('InstallSnapshot', () => {
     expect(applies('x1')).not.toContain('apply-committed');
   });
 
-  test('log-matching: what stays behind a snapshot stood behind its last entry', () => {
+  test('log-matching: reports keeping entries after a conflicting snapshot', () => {
     const { run, log } = applied();
     run.deliver(run.install('n9', 'n2', 2, [2, 2], stateAfter(2), true));
     const cells = { snapshot: snapshotAt(2, 2), log: createLog(log.slice(2), [2, 2]) };
@@ -175,7 +175,7 @@ describe('InstallSnapshot', () => {
     expect(run.brokenRules).toContain('log-matching');
   });
 
-  test('refuses-old-terms: a snapshot from the leader of an older term is not taken', () => {
+  test("refuses-old-terms: reports installing a snapshot from an older term's leader", () => {
     const { run } = trimmed();
     run.save('n3', { currentTerm: 2, votedFor: null });
     run.deliver(run.install('n1', 'n3', 1, [3, 1], stateAfter(3)));
@@ -195,12 +195,12 @@ describe('InstallSnapshot', () => {
     return run.brokenRules;
   };
 
-  test('snapshot-once: who goes on sending what was acknowledged is told; a few may be', () => {
+  test('snapshot-once: allows five resends of an acknowledged snapshot, but not six', () => {
     expect(resent(6)).toEqual(['snapshot-once']);
     expect(resent(5)).toEqual([]);
   });
 
-  test('snapshot-when-needed: a follower that has its last entry is sent none', () => {
+  test('snapshot-when-needed: reports a snapshot whose last entry the follower has', () => {
     const { run } = trimmed();
     run.install('n1', 'n3', 1, [3, 1], stateAfter(3));
     expect(run.brokenRulesOnRequest).toEqual([]);
@@ -219,14 +219,14 @@ describe('InstallSnapshot', () => {
     return run.brokenRules;
   };
 
-  test('accepts-matching-entries: what a snapshot covers may be refused, but not for ever', () => {
+  test('accepts-matching-entries: limits refusals of an index that a snapshot covers', () => {
     expect(refusing(6)).toEqual([]);
     expect(refusing(7)).toEqual(['accepts-matching-entries']);
   });
 });
 
-describe('a new life', () => {
-  test('restores its snapshot and goes on behind it; what it does not restore is missing', () => {
+describe('after a restart', () => {
+  test('a server must restore its snapshot and learn of later commits before applying', () => {
     const { run } = trimmed();
     run.restart('n1').restore('n1', [3, 1], stateAfter(3)).apply('n1', 4, 'x4');
     expect(run.brokenRules).toEqual(['apply-committed']);
@@ -234,7 +234,7 @@ describe('a new life', () => {
     expect(other.restart('n1').apply('n1', 4, 'x4').brokenRules).toContain('apply-order');
   });
 
-  test('a refusal after a restart between two saves names the saved log', () => {
+  test('the report of a refusal mentions a saved log that conflicts with the snapshot', () => {
     const { run } = applied();
     run.save('n2', { snapshot: snapshotAt(3, 2) }).restart('n2');
     run.exchange(run.append('n1', 'n2', 1, [3, 2]), createAppendRefusal(1));
@@ -243,7 +243,7 @@ describe('a new life', () => {
     );
   });
 
-  test('a crash between the save of the snapshot and that of the log leaves a right disk', () => {
+  test('a server may recover from a crash between saving the snapshot and the log', () => {
     const { run, log } = applied();
     run
       .save('n2', { snapshot: snapshotAt(3) })

@@ -30,7 +30,7 @@ function unanswered(run: HandWrittenRaftRun, until: number): HandWrittenRaftRun 
 const lead = (): HandWrittenRaftRun => new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
 
 describe('elects-a-leader', () => {
-  test('three seconds of calm without a leader are told', () => {
+  test('reports three fault-free seconds without a leader', () => {
     const run = new HandWrittenRaftRun().calm();
     expect(run.at(2999).brokenRules).toEqual([]);
     expect(run.at(3000).brokenRules).toEqual(['elects-a-leader']);
@@ -75,7 +75,7 @@ describe('elects-a-leader', () => {
     });
   });
 
-  test('a server that could win, and does not ask for votes, is named', () => {
+  test('blames an electable server that never starts an election', () => {
     const run = lead();
     run.replicate('n1', 'n2', 1, run.proposeAndSave('n1', 1, [], 'x1')).calm();
     for (const term of [2, 3, 4]) run.at(run.now + 500).requestVote('n3', 'n1', term);
@@ -85,7 +85,7 @@ describe('elects-a-leader', () => {
     expect(run.violations.at(-1)?.text).toMatch(/What resets the election timer of n\d\?$/);
   });
 
-  test('a sleep that began on a very slow clock may outlast the limit, but not for ever', () => {
+  test('extends the limit by a bounded time for a sleep that began on a slow clock', () => {
     const run = new HandWrittenRaftRun();
     const slow = { ...fault, nodes: ['n1', 'n2', 'n3'], rate: 0.2 };
     run
@@ -97,20 +97,20 @@ describe('elects-a-leader', () => {
     expect(run.at(6100).brokenRules).toEqual(['elects-a-leader']);
   });
 
-  test('a leader of an older term than somebody knows is none', () => {
+  test("doesn't count a leader if another server knows a newer term", () => {
     const run = lead().save('n2', { currentTerm: 2 }).calm();
     for (let at = 100; at < 3000; at += 50) run.at(at).append('n1', 'n3', 1, [0, 0]);
     expect(run.at(3100).brokenRules).toContain('elects-a-leader');
   });
 
-  test('a leader is enough, also one that a puppet plays', () => {
+  test('is satisfied by a real leader or a puppet', () => {
     expect(beats(lead().calm(), 3500).brokenRules).toEqual([]);
     const run = new HandWrittenRaftRun().calm().at(500);
     run.append('p1', 'n2', 1, [0, 0], [], 0, true);
     expect(run.at(4000).brokenRules).toEqual([]);
   });
 
-  test('nothing is owed while a majority is not up, a fault goes on or messages are lost', () => {
+  test('is suspended without a running majority, during faults and by message loss', () => {
     expect(new HandWrittenRaftRun().crash('n2').crash('n3').calm().at(9000).brokenRules).toEqual(
       [],
     );
@@ -124,7 +124,7 @@ describe('elects-a-leader', () => {
     expect(late.at(5000).brokenRules).toEqual(['elects-a-leader']);
   });
 
-  test('servers that are kept apart need no leader; a majority that is whole does', () => {
+  test('requires a leader during a partition only if a majority is connected', () => {
     const apart = (pairs: readonly (readonly [string, string])[]): HandWrittenRaftRun => {
       const run = new HandWrittenRaftRun().calm();
       for (const [from, to] of pairs) run.emit({ type: 'drop', id: 1, from, to, why: 'cut' });
@@ -145,7 +145,7 @@ describe('elects-a-leader', () => {
     ).toEqual(['elects-a-leader']);
   });
 
-  test('a story may give another bound', () => {
+  test('the leaderWithin option overrides the limit', () => {
     expect(new HandWrittenRaftRun({ leaderWithin: 500 }).calm().at(501).brokenRules).toEqual([
       'elects-a-leader',
     ]);
@@ -153,20 +153,20 @@ describe('elects-a-leader', () => {
 });
 
 describe('steady-leader', () => {
-  test('who asks for votes soon after it heard the leader is told', () => {
+  test('reports a follower that starts an election soon after a heartbeat', () => {
     const run = beats(lead().calm(), 1000).at(1050);
     run.requestVote('n2', 'n1', 2);
     expect(run.brokenRules).toEqual(['steady-leader']);
     expect((run.violations[0] as Violation).node).toBe('n2');
   });
 
-  test('a leader that asks for votes itself is told', () => {
+  test('reports a leader that starts an election', () => {
     const run = beats(lead().calm(), 1000).at(1010);
     run.requestVote('n1', 'n2', 2);
     expect(run.brokenRules).toEqual(['steady-leader']);
   });
 
-  test('before the calm, before all follow, and after a newer term, a campaign is right', () => {
+  test('allows elections before the calm period, before all reply, or after a newer term', () => {
     const before = beats(lead(), 1000);
     before.requestVote('n2', 'n1', 2);
     expect(before.brokenRules).toEqual([]);
@@ -179,7 +179,7 @@ describe('steady-leader', () => {
     expect(newer.brokenRules.includes('steady-leader')).toBe(false);
   });
 
-  test('a leader that gives up at the beginning of the calm, having heard nobody, is right', () => {
+  test('allows a leader that had no replies to step down as the calm period begins', () => {
     const run = unanswered(lead(), 600).calm();
     const sent = ['n2', 'n3'].map((to) => run.append('n1', to, 1, [0, 0]));
     for (const one of sent) run.exchange(one, createAppendSuccess(1));
@@ -189,14 +189,14 @@ describe('steady-leader', () => {
 });
 
 describe('sends-heartbeats', () => {
-  test('a leader that leaves a follower without a word is told, in any world', () => {
+  test('reports a leader that stops sending to a follower, even outside a calm period', () => {
     const run = beats(beats(lead(), 1000), 1500, 1, ['n3']);
     run.requestVote('n2', 'n1', 2);
     expect(run.brokenRules).toEqual(['sends-heartbeats']);
     expect((run.violations[0] as Violation).node).toBe('n1');
   });
 
-  test('a leader that stops after a refusal is told, and why', () => {
+  test('reports a leader that stops after a refusal, and explains the mistake', () => {
     const run = beats(lead(), 1000);
     run.exchange(run.append('n1', 'n2', 1, [1, 1]), createAppendRefusal(1));
     run.at(1300).requestVote('n1', 'n2', 2);
@@ -204,7 +204,7 @@ describe('sends-heartbeats', () => {
     expect(run.violations[0]?.text).toContain('A refusal in its own term is not a reason');
   });
 
-  test('a server with enough votes that says nothing is told, unless it hears a newer term', () => {
+  test('reports a silent election winner, unless it sees a newer term or crashes', () => {
     const wins = (): HandWrittenRaftRun => {
       const run = new HandWrittenRaftRun().save('n1', { currentTerm: 1, votedFor: 'n1' });
       const came = run.deliver(run.requestVote('n1', 'n2', 1));
@@ -222,7 +222,7 @@ describe('sends-heartbeats', () => {
     expect(wins().crash('n1').at(60).brokenRules).toEqual([]);
   });
 
-  test('a leader that nobody answers may give up, and so may one that hears a newer term', () => {
+  test('allows a leader to stop if it gets no replies or sees a newer term', () => {
     const alone = unanswered(lead(), 600).at(1000);
     alone.requestVote('n2', 'n3', 2);
     expect(alone.brokenRules).toEqual([]);
@@ -232,7 +232,7 @@ describe('sends-heartbeats', () => {
     expect(deposed.brokenRules).toEqual([]);
   });
 
-  test('a leader that was busy with its disk is no cause', () => {
+  test("doesn't blame a leader that was waiting for its disk", () => {
     const run = beats(lead().calm(), 1000);
     const save = { node: 'n1', life: 1, save: 0, cells: { log: createLog([]) as never } };
     run.emit({ type: 'save', ...save, bytes: 0 });
@@ -256,7 +256,7 @@ describe('makes-progress', () => {
     return run;
   };
 
-  test('what a server has not applied in time is told of it', () => {
+  test('blames the server that fails to apply an entry in time', () => {
     const { run, log } = accepted();
     all(run, log, ['n1', 'n2']);
     expect(run.at(1650).brokenRules).toEqual([]);
@@ -264,7 +264,7 @@ describe('makes-progress', () => {
     expect((run.violations[0] as Violation).node).toBe('n3');
   });
 
-  test('applied by all it is right, and by all that are up', () => {
+  test('is satisfied once every running server has applied the entry', () => {
     const { run, log } = accepted();
     expect(all(run, log, ['n1', 'n2', 'n3']).at(2000).brokenRules).toEqual([]);
     const down = accepted();
@@ -294,7 +294,7 @@ describe('makes-progress', () => {
     });
   });
 
-  test('after another election nothing is owed, and before the calm nothing was', () => {
+  test('ignores entries accepted before a new election or before the calm period', () => {
     const { run } = accepted();
     const came = run.deliver(run.requestVote('n2', 'n3', 2));
     run.save('n3', { currentTerm: 2, votedFor: 'n2' }).reply(came, createGrant(2));

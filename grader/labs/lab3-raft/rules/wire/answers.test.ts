@@ -32,12 +32,12 @@ describe('read-is-confirmed', () => {
     expect(answers(5, [], ['n2', 'n3'])).toEqual([]);
   });
 
-  test('half of the servers are enough, because the other half can elect nobody', () => {
+  test("half of the servers are enough, because the other half can't elect a leader", () => {
     expect(answers(4, [], ['n2'])).toEqual([]);
   });
 });
 
-test('retries-immediately: a leader that keeps waiting for its heartbeat is told', () => {
+test('retries-immediately: reports a leader that retries only at each heartbeat', () => {
   const backsUp = (delay: number): readonly string[] => {
     const run = new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
     for (const index of [9, 6, 3])
@@ -76,7 +76,7 @@ test('grants-vote: a refusal does not use up the vote of a term', () => {
   expect(refuses('n3', 1)).toEqual(['grants-vote']);
 });
 
-test('elects-a-leader: servers that are not members make no majority', () => {
+test("elects-a-leader: nonmembers don't count toward a majority", () => {
   const withoutLeader = (...down: string[]): readonly string[] => {
     const all = ['n1', 'n2', 'n3', 'n4', 'n5'];
     const run = new HandWrittenRaftRun({}, all, all.slice(0, 3), lab3Rules.monitors);

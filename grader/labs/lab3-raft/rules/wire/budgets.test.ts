@@ -17,13 +17,13 @@ describe('few-messages, few-bytes', () => {
     return run.brokenRulesOnRequest;
   };
 
-  test('one request more than the story allows is told; without a number any are right', () => {
+  test('reports exceeding the request limit, if the scenario sets one', () => {
     expect(sends({ messages: 5 }, 5)).toEqual([]);
     expect(sends({ messages: 5 }, 6)).toEqual(['few-messages']);
     expect(sends({}, 6)).toEqual([]);
   });
 
-  test('so are bytes', () => {
+  test('reports exceeding the byte limit', () => {
     expect(sends({ bytes: 10_000 }, 5)).toEqual([]);
     expect(sends({ bytes: 300 }, 5)).toEqual(['few-bytes']);
   });
@@ -37,7 +37,7 @@ describe('few-messages, few-bytes', () => {
     expect(run.violations[0]?.text).toContain('Entries 1 to 2 were sent to n2 again');
   });
 
-  test('requests to a server that does not answer are told, but not its heartbeats', () => {
+  test('reports rapid retries to a silent server, but not regular heartbeats', () => {
     const asks = (pause: number): readonly string[] => {
       const run = new HandWrittenRaftRun({ unanswered: 5 }).elect('n1', 1, ['n2']);
       for (let i = 0; i < 9; i++) run.at(run.now + pause).append('n1', 'n3', 1, [0, 0]);
@@ -61,7 +61,7 @@ describe('few-messages, few-bytes', () => {
     expect(pipelines('all')).toEqual(['few-messages']);
   });
 
-  test('a heartbeat that is sent twice each time is told, but not one that comes often', () => {
+  test('reports duplicate heartbeats, but not merely frequent ones', () => {
     const beats = (...pauses: readonly number[]): readonly string[] => {
       const run = new HandWrittenRaftRun({ twins: 3 }).elect('n1', 1, ['n2']);
       for (let i = 0; i < 9; i++)
@@ -72,7 +72,7 @@ describe('few-messages, few-bytes', () => {
     expect(beats(25, 25)).toEqual([]);
   });
 
-  test('answers do not count', () => {
+  test("doesn't count replies", () => {
     const run = new HandWrittenRaftRun({ messages: 2 });
     for (let i = 0; i < 2; i++)
       run.exchange(run.append('n1', 'n2', 1, [0, 0]), createAppendSuccess(1));
@@ -93,12 +93,12 @@ describe('few-round-trips', () => {
     return run.brokenRulesOnRequest;
   };
 
-  test('refusals one after another, more than the story allows, are told', () => {
+  test('reports more sequential refusals than the scenario allows', () => {
     expect(backsUp(4, 5)).toEqual([]);
     expect(backsUp(5, 5)).toEqual(['few-round-trips']);
   });
 
-  test('refusals of what was sent together are one round trip', () => {
+  test('counts refusals of concurrent requests as one round trip', () => {
     expect(backsUp(12, 0)).toEqual([]);
   });
 });
@@ -111,13 +111,13 @@ describe('thrifty-saves', () => {
     return run.brokenRulesOnRequest;
   };
 
-  test('a save that changes nothing is told, and one that repeats the log', () => {
+  test('reports a save that changes nothing or rewrites an unchanged log', () => {
     expect(saves({ currentTerm: 1 }, { currentTerm: 1 })).toEqual(['thrifty-saves']);
     expect(saves({ log }, { log })).toEqual(['thrifty-saves']);
     expect(saves({ log }, { currentTerm: 2, log })).toEqual(['thrifty-saves']);
   });
 
-  test('term and vote may go together, and what has changed is saved', () => {
+  test('allows saving changed cells, and an unchanged vote along with a new term', () => {
     const next = createLog([createEntry(1, 'x1'), createEntry(1, 'x2')]);
     expect(
       saves(
@@ -131,7 +131,7 @@ describe('thrifty-saves', () => {
 });
 
 describe('log-is-trimmed', () => {
-  test('a log on the disk that is longer than the story allows is told', () => {
+  test('reports a saved log that is longer than the scenario allows', () => {
     const entries = [createEntry(1, 'x1'), createEntry(1, 'x2'), createEntry(1, 'x3')];
     const run = new HandWrittenRaftRun({ logEntries: 2 }).save('n1', {
       log: createLog(entries.slice(0, 2)),

@@ -111,11 +111,11 @@ const cells: readonly (readonly [string, unknown, string | undefined])[] = [
 ];
 
 describe('wire-format', () => {
-  test.each(right)('fits: %j', (message) => {
+  test.each(right)('accepts %j', (message) => {
     expect(misfit(message)).toBeUndefined();
   });
 
-  test.each(wrong)('does not fit: %j', (message, path) => {
+  test.each(wrong)('rejects %j', (message, path) => {
     expect(misfit(message)).toBe(path);
   });
 
@@ -123,7 +123,7 @@ describe('wire-format', () => {
     expect(wire.findCellError(cell, value as never)?.path).toBe(path);
   });
 
-  test('the numbers of types.ts are known here', () => {
+  test("the grader's constants match types.ts", () => {
     const { HEARTBEAT_INTERVAL, ELECTION_TIMEOUT_MIN, MAX_ENTRIES } = wire;
     expect({ HEARTBEAT_INTERVAL, ELECTION_TIMEOUT_MIN, MAX_ENTRIES }).toEqual({
       HEARTBEAT_INTERVAL: types.HEARTBEAT_INTERVAL,
@@ -132,7 +132,7 @@ describe('wire-format', () => {
     });
   });
 
-  test('a message and a save that do not fit are told, and the path; a forged one is not', () => {
+  test('reports malformed messages and saves with the field path, but not forged messages', () => {
     const run = new HandWrittenRaftRun();
     run.ask('n1', 'n2', 'RequestVote', { ...vote, term: '1' });
     expect(run.brokenRules).toEqual(['wire-format']);
@@ -145,7 +145,7 @@ describe('wire-format', () => {
     expect(forged.brokenRules).toEqual([]);
   });
 
-  test('propose returns a place or nothing', () => {
+  test('propose must return a valid log position or nothing', () => {
     expect(new HandWrittenRaftRun().propose('n1', 'x1', null).brokenRules).toEqual([]);
     expect(new HandWrittenRaftRun().propose('n1', 'x1', { at: 1 }).brokenRules).toEqual([
       'wire-format',
@@ -156,7 +156,7 @@ describe('wire-format', () => {
   });
 });
 
-test('the service is known here as it is given', () => {
+test("the grader's model of the service matches the given service", () => {
   const given = new Service(0);
   const history = new service.ServiceHistory();
   for (const [i, command] of ['x1', { put: 2 }, ['x3']].entries()) {
