@@ -73,10 +73,10 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
     return this.#findBrokenRules(({ id }) => TIMER_RULES.has(id));
   }
 
-  #findBrokenRules(isAsked: (rule: Rule) => boolean): readonly string[] {
+  #findBrokenRules(isIncluded: (rule: Rule) => boolean): readonly string[] {
     const broken = new Set(this.violations.map(({ rule }) => rule));
     return lab3Rules.rules
-      .filter((rule) => isAsked(rule) && broken.has(rule.id))
+      .filter((rule) => isIncluded(rule) && broken.has(rule.id))
       .map(({ id }) => id);
   }
 
@@ -171,9 +171,9 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
   elect(node: NodeId, term: Term, voters: readonly NodeId[], end: LogPosition = [0, 0]): this {
     this.save(node, { currentTerm: term, votedFor: node });
     for (const voter of voters) {
-      const came = this.deliver(this.requestVote(node, voter, term, end));
+      const arrival = this.deliver(this.requestVote(node, voter, term, end));
       this.save(voter, { currentTerm: term, votedFor: node });
-      this.deliver(this.reply(came, createGrant(term)));
+      this.deliver(this.reply(arrival, createGrant(term)));
     }
     for (const voter of voters)
       this.exchange(this.append(node, voter, term, end), createAppendSuccess(term));
@@ -197,9 +197,9 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
   /** Replicates the entries after index `had` to a follower, and delivers its acknowledgment. */
   replicate(from: NodeId, to: NodeId, term: Term, log: readonly Entry[], had = 0): this {
     const prev: LogPosition = [had, log[had - 1]?.term ?? 0];
-    const came = this.deliver(this.append(from, to, term, prev, log.slice(had)));
+    const arrival = this.deliver(this.append(from, to, term, prev, log.slice(had)));
     this.save(to, { log: createLog(log) });
-    this.deliver(this.reply(came, createAppendSuccess(term)));
+    this.deliver(this.reply(arrival, createAppendSuccess(term)));
     return this;
   }
 }

@@ -117,9 +117,9 @@ const table = [
 export type RuleId = (typeof table)[number]['id'];
 
 /** A rule that is missing from `RULE_ORDER` causes a type error here. */
-const placeOf = ({ id }: { readonly id: RuleId }): number => RULE_ORDER.indexOf(id);
+const rankOf = ({ id }: { readonly id: RuleId }): number => RULE_ORDER.indexOf(id);
 
-export const ruleTexts: readonly Rule[] = table.toSorted((a, b) => placeOf(a) - placeOf(b));
+export const ruleTexts: readonly Rule[] = table.toSorted((a, b) => rankOf(a) - rankOf(b));
 
 /** The context for a group of rules. Reporting an ID that isn't in `Reported` is a type error. */
 export type RuleContext<Reported extends readonly RuleId[]> = MonitorContext<Reported[number]>;

@@ -99,7 +99,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
   // ---- accepts-permitted-change ----
 
   /** Returns a hint if the program may be comparing the change with the initial configuration. */
-  #recallFirst({ servers }: Configuration): string {
+  #describeInitialConfiguration({ servers }: Configuration): string {
     const first = this.facts.members ?? [];
     if (countDifferences(first, servers) < 2) return '';
     return ` The initial configuration, which no longer applies, was ${first.join(', ')}.`;
@@ -111,7 +111,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     const { id, life, leadingTerm, lastApplied, view } = server;
     const newest = this.#newest(server);
     const key = `${id} ${life} ${leadingTerm} ${newest.index} ${canonical(command)}`;
-    const could =
+    const isPermitted =
       leadingTerm > 0 &&
       server.isLogExact &&
       this.#isQuiet(at, leadingTerm) &&
@@ -119,7 +119,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
       newest.servers.includes(id) &&
       newest.index <= lastApplied &&
       view.termAt(lastApplied) === leadingTerm;
-    if (!could) return void this.#refusals.delete(key);
+    if (!isPermitted) return void this.#refusals.delete(key);
     const since = this.#refusals.get(key) ?? event;
     this.#refusals.set(key, since);
     if (at - since.at < MAX_WAIT_MS) return;
@@ -127,7 +127,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
       `${id} leads term ${leadingTerm} with no faults, and has applied both an entry from that ` +
       `term and the configuration ${describeConfiguration(newest)}. But it has refused to change ` +
       `to ${command.servers.join(', ')} for ${formatMs(at - since.at)}.` +
-      this.#recallFirst(command);
+      this.#describeInitialConfiguration(command);
     this.report('accepts-permitted-change', id, text, [
       cite(since, 'refuses the change for the first time'),
       cite(event, 'refuses it again'),

@@ -58,9 +58,9 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
         rules.checkCommitted(server, request.args.leaderCommit, now);
     },
     onReplyDelivered: (delivered) => progress.trail.recordReply(delivered),
-    onProposalAccepted: (promised) => {
-      rules.checkLeader(promised.server, promised.proposed.term, citeProposal(promised));
-      progress.expectApplied(promised);
+    onProposalAccepted: (accepted) => {
+      rules.checkLeader(accepted.server, accepted.proposed.term, citeProposal(accepted));
+      progress.expectApplied(accepted);
     },
     onProposalRefused: (server, command, event) =>
       progress.checkRefusedChange(server, command, event),
@@ -270,13 +270,13 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     const start =
       `${id} leads term ${leadingTerm} and appends the configuration ` +
       `${describeConfiguration(change)}`;
-    const many = countDifferences(previous.servers, change.servers);
-    if (many !== 1)
+    const differences = countDifferences(previous.servers, change.servers);
+    if (differences !== 1)
       this.report(
         'one-change-at-a-time',
         id,
         `${start}. It differs from the previous one, ${describeConfiguration(previous)}, by ` +
-          `${many} servers, but a change must add or remove exactly one.`,
+          `${differences} servers, but a change must add or remove exactly one.`,
         [now],
       );
     if (previous.index > bound)

@@ -15,7 +15,7 @@ const askFor = (run: HandWrittenRaftRun, voter: string, lastLogIndex = 0, lastLo
   run.ask('n2', voter, 'PreVote', { term: 3, candidateId: 'n2', lastLogIndex, lastLogTerm });
 
 /** n1, which has two entries from term 2, grants a pre-vote to n2, whose log ends as given. */
-function promised(lastLogIndex: number, lastLogTerm: number): readonly string[] {
+function grantPreVote(lastLogIndex: number, lastLogTerm: number): readonly string[] {
   const log = createLog([createEntry(2, 'x1'), createEntry(2, 'x2')]);
   const run = createRun().save('n1', { currentTerm: 2, log });
   const request = askFor(run, 'n1', lastLogIndex, lastLogTerm);
@@ -27,13 +27,13 @@ const beat = (run: HandWrittenRaftRun): HandWrittenRaftRun =>
   run.exchange(run.append('n1', 'n3', 2, [0, 0]), createAppendSuccess(2));
 
 test('pre-vote-up-to-date: reports a grant for a shorter log or an older last term', () => {
-  expect(promised(1, 2)).toEqual(['pre-vote-up-to-date']);
-  expect(promised(5, 1)).toEqual(['pre-vote-up-to-date']);
+  expect(grantPreVote(1, 2)).toEqual(['pre-vote-up-to-date']);
+  expect(grantPreVote(5, 1)).toEqual(['pre-vote-up-to-date']);
 });
 
 test('allows a pre-vote for a log that is at least as up-to-date', () => {
-  expect(promised(2, 2)).toEqual([]);
-  expect(promised(1, 3)).toEqual([]);
+  expect(grantPreVote(2, 2)).toEqual([]);
+  expect(grantPreVote(1, 3)).toEqual([]);
 });
 
 test('a heartbeat forbids a pre-vote only if it came before the request', () => {

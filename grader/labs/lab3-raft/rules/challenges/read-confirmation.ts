@@ -40,11 +40,11 @@ class ReadConfirmationRule extends Rules<Context> implements Monitor {
     if (event.type === 'probe' && event.name === 'members')
       this.#firstMembers = event.data as NodeId[];
     if (event.type === 'durable' || (event.type === 'torn' && event.kept)) this.#saved(event);
-    if (event.type === 'invoke' && event.method === 'read') this.#begins(event);
+    if (event.type === 'invoke' && event.method === 'read') this.#onReadCall(event);
     if (this.#open.size === 0) return;
     if (event.type === 'send') this.#sent(event);
     if (event.type === 'deliver' && !event.late) this.#delivered(event);
-    if (event.type === 'return' && event.method === 'read') this.#ends(event);
+    if (event.type === 'return' && event.method === 'read') this.#onReadReturn(event);
   }
 
   #configurationOf(node: NodeId): readonly NodeId[] {
@@ -59,7 +59,7 @@ class ReadConfirmationRule extends Rules<Context> implements Monitor {
       if (read.node === node) read.configurations.push(this.#configurationOf(node));
   }
 
-  #begins(event: EventOf<'invoke'>): void {
+  #onReadCall(event: EventOf<'invoke'>): void {
     const { node, call } = event;
     const configurations = [this.#configurationOf(node)];
     const confirmers = new Set([node]);
@@ -78,7 +78,7 @@ class ReadConfirmationRule extends Rules<Context> implements Monitor {
       if (answer && requests.get(answer.call) === answer.reply.term) confirmers.add(from);
   }
 
-  #ends(event: EventOf<'return'>): void {
+  #onReadReturn(event: EventOf<'return'>): void {
     const { call, value } = event;
     const read = this.#open.get(call);
     this.#open.delete(call);

@@ -32,7 +32,7 @@ class ReadRules extends Rules<Context> implements Monitor {
   readonly #open = new Map<number, OpenRead>();
   readonly #lives = new Map<NodeId, number>();
   /** The servers that have applied a proposal they accepted in this term and calm period. */
-  readonly #proven = new Map<NodeId, number>();
+  readonly #establishedLeaders = new Map<NodeId, number>();
   readonly #accepted = new Map<NodeId, number>();
   #term = 0;
   #newestLeader: NodeId | undefined;
@@ -49,8 +49,8 @@ class ReadRules extends Rules<Context> implements Monitor {
     if (event.type === 'deliver' && !event.late && this.#open.size > 0) this.#delivered(event);
     if (event.type === 'probe') this.#probed(event);
     if (event.type === 'return' && event.method === 'propose') this.#proposed(event);
-    if (event.type === 'invoke' && event.method === 'read') this.#begins(event);
-    if (event.type === 'return' && event.method === 'read') this.#ends(event);
+    if (event.type === 'invoke' && event.method === 'read') this.#onReadCall(event);
+    if (event.type === 'return' && event.method === 'read') this.#onReadReturn(event);
   }
 
   #noLongerCalm(): void {
@@ -64,7 +64,7 @@ class ReadRules extends Rules<Context> implements Monitor {
   }
 
   #forgetLeaders(): void {
-    this.#proven.clear();
+    this.#establishedLeaders.clear();
     this.#accepted.clear();
   }
 
@@ -103,12 +103,13 @@ class ReadRules extends Rules<Context> implements Monitor {
     const { index, lastIncludedIndex } = data as { index?: number; lastIncludedIndex?: number };
     const reached = index ?? lastIncludedIndex ?? 0;
     if (reached > (this.#lastApplied?.index ?? 0)) this.#lastApplied = { index: reached, event };
-    if (reached >= (this.#accepted.get(node) ?? Infinity)) this.#proven.set(node, reached);
+    if (reached >= (this.#accepted.get(node) ?? Infinity))
+      this.#establishedLeaders.set(node, reached);
   }
 
-  #begins(event: EventOf<'invoke'>): void {
+  #onReadCall(event: EventOf<'invoke'>): void {
     const { node, life, call } = event;
-    const mustAnswer = this.#calm && this.#proven.has(node);
+    const mustAnswer = this.#calm && this.#establishedLeaders.has(node);
     this.#open.set(call, {
       node,
       event,
@@ -125,7 +126,7 @@ class ReadRules extends Rules<Context> implements Monitor {
     });
   }
 
-  #ends(event: EventOf<'return'>): void {
+  #onReadReturn(event: EventOf<'return'>): void {
     const { call, value } = event;
     const read = this.#open.get(call);
     this.#open.delete(call);
@@ -133,7 +134,12 @@ class ReadRules extends Rules<Context> implements Monitor {
     const { node, known } = read;
     const begun = cite(read.event, 'a read begins');
     const applied = readAppliedIndex(value);
-    if (applied === undefined && read.mustAnswer && this.#calm && this.#proven.has(node))
+    if (
+      applied === undefined &&
+      read.mustAnswer &&
+      this.#calm &&
+      this.#establishedLeaders.has(node)
+    )
       this.report(
         'read-is-answered',
         node,

@@ -80,7 +80,8 @@ class TransferRules extends Rules<Context> implements Monitor {
     if (event.type === 'send' && !event.forged) this.#sent(event);
     if (event.type === 'crash' && event.node === this.#transfer?.from) this.#transfer = undefined;
     if (event.type === 'return' && event.method === 'propose') this.#proposed(event);
-    if (event.type === 'invoke' && event.method === 'transferLeadership') this.#begins(event);
+    if (event.type === 'invoke' && event.method === 'transferLeadership')
+      this.#onTransferCall(event);
   }
 
   /** Restarts the transfer's time window, because its timer couldn't fire during the pause. */
@@ -99,7 +100,7 @@ class TransferRules extends Rules<Context> implements Monitor {
     if (term > (this.#transfer?.term ?? Infinity)) this.#transfer = undefined;
   }
 
-  #begins(event: EventOf<'invoke'>): void {
+  #onTransferCall(event: EventOf<'invoke'>): void {
     const { node, life, args, at } = event;
     const [to] = args;
     const leader = this.#leader;
@@ -114,10 +115,10 @@ class TransferRules extends Rules<Context> implements Monitor {
     }
     const transfer: Transfer = { event, from: node, life, to, at, term, unanswered: new Map() };
     this.#transfer = transfer;
-    if (this.#calm) this.context.after(MAX_TRANSFER_MS, () => this.#isOver(transfer));
+    if (this.#calm) this.context.after(MAX_TRANSFER_MS, () => this.#checkFinished(transfer));
   }
 
-  #isOver({ from, to, event, term, stage = 'asked' }: Transfer): void {
+  #checkFinished({ from, to, event, term, stage = 'asked' }: Transfer): void {
     if (!this.#calm || (this.#ledTerms.get(to) ?? 0) > term) return;
     const { node, term: now } = this.#leader ?? { node: from, term };
     const text =

@@ -98,8 +98,8 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
 
   #leadershipOf(server: ServerState, term: Term): Leadership | undefined {
     if (term > (this.#leadership?.term ?? 0)) this.#leadership = new Leadership(server, term);
-    const reign = this.#leadership;
-    return reign?.term === term && reign.server === server ? reign : undefined;
+    const leadership = this.#leadership;
+    return leadership?.term === term && leadership.server === server ? leadership : undefined;
   }
 
   recordProposal(accepted: AcceptedProposal): void {
@@ -108,25 +108,25 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
 
   recordSentRequest(request: SentRequest, server: ServerState): void {
     const { to, at, args } = request;
-    const reign = this.#leadershipOf(server, args.term);
-    if (!reign) return;
-    this.#checkInterval(reign, request);
+    const leadership = this.#leadershipOf(server, args.term);
+    if (!leadership) return;
+    this.#checkInterval(leadership, request);
     let recent = 0;
-    reign.lastReplyFrom.forEach((then) => (recent += Number(then >= at - RECENT_REPLY_TIME)));
+    leadership.lastReplyFrom.forEach((then) => (recent += Number(then >= at - RECENT_REPLY_TIME)));
     const hadMajority = recent + 1 >= this.facts.majority;
-    reign.lastSentTo.set(to, { at, awakeTime: server.awakeTime(at), request, hadMajority });
+    leadership.lastSentTo.set(to, { at, awakeTime: server.awakeTime(at), request, hadMajority });
   }
 
   /** Checks the gap between a follower's reply and the leader's next request to that follower. */
-  #checkInterval(reign: Leadership, request: SentRequest): void {
+  #checkInterval(leadership: Leadership, request: SentRequest): void {
     const { from, to, at } = request;
-    const last = reign.lastSentTo.get(to);
+    const last = leadership.lastSentTo.get(to);
     if (!last?.answered || at - last.answered.at <= MAX_SILENCE) return;
-    if (reign.ownTimeSince(last.answered, at) <= MAX_SILENCE) return;
+    if (leadership.ownTimeSince(last.answered, at) <= MAX_SILENCE) return;
     const text =
-      `${from} leads term ${reign.term}, but sent nothing to ${to} for ` +
+      `${from} leads term ${leadership.term}, but sent nothing to ${to} for ` +
       `${formatMs(at - last.at)}, although ${to} had replied. A heartbeat is due every ` +
-      `${HEARTBEAT_INTERVAL} ms.${this.#describeSilence(reign, last.at)}`;
+      `${HEARTBEAT_INTERVAL} ms.${this.#describeSilence(leadership, last.at)}`;
     this.report('sends-heartbeats', from, text, [
       citeRequest(last.request),
       cite(last.answered.event, `receives ${to}'s reply`),
@@ -141,12 +141,12 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
       if (reply.voteGranted) this.#expectFirstHeartbeat(server, term, from, event);
       return;
     }
-    const reign = this.#leadershipOf(server, term);
-    reign?.lastReplyFrom.set(from, at);
-    const last = reign?.lastSentTo.get(from);
+    const leadership = this.#leadershipOf(server, term);
+    leadership?.lastReplyFrom.set(from, at);
+    const last = leadership?.lastSentTo.get(from);
     if (last?.request === request) last.answered ??= { at, awakeTime: server.awakeTime(at), event };
-    if (reign && method === 'AppendEntries' && !reply.success)
-      reign.refusal = cite(event, `receives an AppendEntries refusal from ${from}`);
+    if (leadership && method === 'AppendEntries' && !reply.success)
+      leadership.refusal = cite(event, `receives an AppendEntries refusal from ${from}`);
   }
 
   // ---- After the election ----
@@ -158,15 +158,15 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     const { majority, serverNames } = this.facts;
     const voters = new Set([server.id, ...campaign.granted.keys(), from]);
     if (voters.size < majority || campaign.granted.size + 1 >= majority) return;
-    const reign = this.#leadershipOf(server, term);
+    const leadership = this.#leadershipOf(server, term);
     const won = { at, awakeTime: server.awakeTime(at) };
-    for (const voter of voters) if (voter !== server.id) reign?.lastReplyFrom.set(voter, at);
+    for (const voter of voters) if (voter !== server.id) leadership?.lastReplyFrom.set(voter, at);
     this.context.after(1.5 * MAX_FIRST_HEARTBEAT_DELAY, () => {
       const now = this.context.now();
       if (
-        !reign?.hasContinued ||
-        reign.ownTimeSince(won, now) < MAX_FIRST_HEARTBEAT_DELAY ||
-        reign.lastSentTo.size > 0
+        !leadership?.hasContinued ||
+        leadership.ownTimeSince(won, now) < MAX_FIRST_HEARTBEAT_DELAY ||
+        leadership.lastSentTo.size > 0
       )
         return;
       const text =
@@ -183,13 +183,13 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
   /** Blames the leader if `by` starts an election or a pre-vote because heartbeats have stopped. */
   checkNeedlessCampaign(by: ServerState, newTerm: Term, now: Evidence, what: string): void {
     const { at } = now;
-    const reign = this.#leadership;
-    if (!reign?.hasContinued || newTerm <= reign.term) return;
-    const { server, term } = reign;
-    const last = by === server ? this.#lastSent(reign) : reign.lastSentTo.get(by.id);
-    if (!last?.hadMajority || reign.ownTimeSince(last, at) <= MAX_SILENCE) return;
-    const { refusal } = reign;
-    const ended = refusal && refusal.at >= (this.#lastSent(reign)?.at ?? 0);
+    const leadership = this.#leadership;
+    if (!leadership?.hasContinued || newTerm <= leadership.term) return;
+    const { server, term } = leadership;
+    const last = by === server ? this.#lastSent(leadership) : leadership.lastSentTo.get(by.id);
+    if (!last?.hadMajority || leadership.ownTimeSince(last, at) <= MAX_SILENCE) return;
+    const { refusal } = leadership;
+    const ended = refusal && refusal.at >= (this.#lastSent(leadership)?.at ?? 0);
     const refused = ended ? [refusal] : [];
     const why =
       refused.length > 0 ? ' A refusal in its own term is not a reason to stop leading.' : '';
@@ -197,7 +197,7 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     const text =
       `${server.id} leads term ${term} and has seen no newer term, but it has sent nothing to ` +
       `${to} for ${formatMs(at - last.at)}. Now ${by.id} starts ${what}.${why}` +
-      this.#describeSilence(reign, last.at);
+      this.#describeSilence(leadership, last.at);
     this.report('sends-heartbeats', server.id, text, [citeRequest(last.request), ...refused, now]);
   }
 

@@ -61,16 +61,17 @@ describe('leader-votes, election-safety', () => {
 });
 
 describe('reply-term, adopts-newer-term, refuses-old-terms', () => {
-  const knowing = (): HandWrittenRaftRun => new HandWrittenRaftRun().save('n2', { currentTerm: 5 });
+  const inTermFive = (): HandWrittenRaftRun =>
+    new HandWrittenRaftRun().save('n2', { currentTerm: 5 });
 
   test("reports a reply with a term older than the sender's", () => {
-    const run = knowing();
+    const run = inTermFive();
     run.reply(run.deliver(run.requestVote('n1', 'n2', 5)), createVoteRefusal(4));
     expect(run.brokenRules).toEqual(['reply-term', 'adopts-newer-term']);
   });
 
   test('reports a vote granted with an outdated term in the reply', () => {
-    const run = knowing();
+    const run = inTermFive();
     const came = run.deliver(run.requestVote('n1', 'n2', 6));
     run.save('n2', { currentTerm: 6, votedFor: 'n1' }).reply(came, createGrant(5));
     expect(run.brokenRules).toEqual(['reply-term', 'adopts-newer-term']);
@@ -85,7 +86,7 @@ describe('reply-term, adopts-newer-term, refuses-old-terms', () => {
   });
 
   test('reports accepting a request from an older term', () => {
-    const vote = knowing();
+    const vote = inTermFive();
     vote.reply(vote.deliver(vote.requestVote('n1', 'n2', 4)), createGrant(5));
     expect(vote.brokenRules).toEqual(['refuses-old-terms']);
     const append = new HandWrittenRaftRun().elect('n1', 4, ['n3']).save('n2', { currentTerm: 5 });

@@ -11,26 +11,26 @@ const lead = (): HandWrittenRaftRun => new HandWrittenRaftRun().elect('n1', 1, [
 
 describe('election-timeout', () => {
   /** Has `node` start an election `after` ms later. Returns the violated timer rules. */
-  const stands = (node: string, after: number, run = beats(lead(), 1000)): readonly string[] => {
+  const campaigns = (node: string, after: number, run = beats(lead(), 1000)): readonly string[] => {
     run.at(run.now + after).requestVote(node, node === 'n1' ? 'n3' : 'n1', 2);
     return run.brokenTimerRules;
   };
 
   test('reports a leader that starts an election soon after sending a heartbeat', () => {
-    expect(stands('n1', 140)).toEqual(['election-timeout']);
-    expect(stands('n1', 150)).toEqual([]);
+    expect(campaigns('n1', 140)).toEqual(['election-timeout']);
+    expect(campaigns('n1', 150)).toEqual([]);
   });
 
   test('reports an election soon after a heartbeat, unless it was already under way', () => {
-    expect(stands('n2', 100)).toEqual(['election-timeout']);
-    expect(stands('n2', 20, beats(lead().at(500), 550))).toEqual([]);
-    expect(stands('n2', 150)).toEqual([]);
+    expect(campaigns('n2', 100)).toEqual(['election-timeout']);
+    expect(campaigns('n2', 20, beats(lead().at(500), 550))).toEqual([]);
+    expect(campaigns('n2', 150)).toEqual([]);
   });
 
   test('requires a full timeout after a restart', () => {
     const restarted = beats(lead(), 1000).restart('n2');
-    expect(stands('n2', 100, restarted)).toEqual(['election-timeout']);
-    expect(stands('n2', 250, beats(lead(), 1000).restart('n2'))).toEqual([]);
+    expect(campaigns('n2', 100, restarted)).toEqual(['election-timeout']);
+    expect(campaigns('n2', 250, beats(lead(), 1000).restart('n2'))).toEqual([]);
   });
 
   test('reports constant timeouts, but not varied ones', () => {
@@ -57,12 +57,12 @@ describe('election-timeout', () => {
     lingering.at(lingering.now + 230).requestVote('n1', 'n2', 3);
     expect(lingering.violations.filter(({ node }) => node === 'n1')).toEqual([]);
     const skew = { type: 'fault', id: 's1', text: 'fast', nodes: ['n2'], rate: 2 } as const;
-    expect(stands('n2', 125, beats(lead().emit({ ...skew, phase: 'begin' }), 1000))).toEqual([]);
+    expect(campaigns('n2', 125, beats(lead().emit({ ...skew, phase: 'begin' }), 1000))).toEqual([]);
   });
 });
 
 describe('the election timer', () => {
-  const standsAt = (run: HandWrittenRaftRun, at: number, term: number): readonly string[] => {
+  const campaignsAt = (run: HandWrittenRaftRun, at: number, term: number): readonly string[] => {
     run.at(at).requestVote('n2', 'n3', term);
     return run.brokenTimerRules;
   };
@@ -72,23 +72,23 @@ describe('the election timer', () => {
   };
 
   test('is reset by granting a vote, but not by refusing or repeating one', () => {
-    expect(standsAt(asked(createGrant(1)), 100, 2)).toEqual(['election-timeout']);
-    expect(standsAt(asked(createVoteRefusal(1)), 100, 2)).toEqual([]);
+    expect(campaignsAt(asked(createGrant(1)), 100, 2)).toEqual(['election-timeout']);
+    expect(campaignsAt(asked(createVoteRefusal(1)), 100, 2)).toEqual([]);
     const again = asked(createGrant(1)).at(200);
     again.exchange(again.requestVote('n1', 'n2', 1), createGrant(1));
-    expect(standsAt(again, 300, 2)).toEqual([]);
+    expect(campaignsAt(again, 300, 2)).toEqual([]);
   });
 
   test("is reset by AppendEntries, even if the logs don't match", () => {
     const run = lead().at(300);
     run.exchange(run.append('n1', 'n2', 1, [4, 1]), createAppendRefusal(1));
-    expect(standsAt(run, 400, 2)).toEqual(['election-timeout']);
+    expect(campaignsAt(run, 400, 2)).toEqual(['election-timeout']);
   });
 
   test('is reset by starting an election, whose requests a slow save may delay', () => {
     const first = new HandWrittenRaftRun();
-    standsAt(first, 0, 1);
-    expect(standsAt(first, 100, 2)).toEqual(['election-timeout']);
+    campaignsAt(first, 0, 1);
+    expect(campaignsAt(first, 100, 2)).toEqual(['election-timeout']);
     const slow = new HandWrittenRaftRun();
     const save = {
       node: 'n2',
@@ -101,18 +101,18 @@ describe('the election timer', () => {
       .emit({ type: 'save', ...save })
       .at(120)
       .emit({ type: 'durable', ...save });
-    standsAt(slow, 120, 1);
-    expect(standsAt(slow, 220, 2)).toEqual([]);
+    campaignsAt(slow, 120, 1);
+    expect(campaignsAt(slow, 220, 2)).toEqual([]);
   });
 
   test('is bypassed by a TimeoutNow from the current term, but not from an older one', () => {
-    const told = (term: number): readonly string[] => {
+    const afterTimeoutNow = (term: number): readonly string[] => {
       const run = beats(new HandWrittenRaftRun().elect('n1', 2, ['n2', 'n3']), 300, 2);
       run.deliver(run.at(340).ask('n1', 'n2', 'TimeoutNow', { term, leaderId: 'n1' }));
-      return standsAt(run, 341, 3);
+      return campaignsAt(run, 341, 3);
     };
-    expect(told(2)).toEqual([]);
-    expect(told(1)).toEqual(['election-timeout']);
+    expect(afterTimeoutNow(2)).toEqual([]);
+    expect(afterTimeoutNow(1)).toEqual(['election-timeout']);
   });
 });
 

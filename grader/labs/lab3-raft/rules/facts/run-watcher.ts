@@ -63,7 +63,7 @@ export type RunWatcher = {
   readonly onInvalidProposalResult?: (server: ServerState, value: Plain, event: NodeEvent) => void;
   /** A server rejects a `propose` or `changeServers` call. */
   readonly onProposalRefused?: (server: ServerState, command: Command, event: NodeEvent) => void;
-  readonly onProposalAccepted?: (promised: AcceptedProposal) => void;
+  readonly onProposalAccepted?: (accepted: AcceptedProposal) => void;
   /** `status` has returned `value`, which hasn't been validated. */
   readonly onStatus?: (server: ServerState, value: Plain, event: NodeEvent) => void;
   readonly onApply?: (

@@ -78,8 +78,8 @@ function recoverLog(log: LogCell, snapshot: Snapshot | undefined): LogView {
   const view = new LogView(base, log.entries);
   if (!snapshot || snapshot.lastIncludedIndex <= base.index) return view;
   const covered = { index: snapshot.lastIncludedIndex, term: snapshot.lastIncludedTerm };
-  const goesOn = view.termAt(covered.index) === covered.term;
-  return new LogView(covered, goesOn ? log.entries.slice(covered.index - base.index) : []);
+  const matches = view.termAt(covered.index) === covered.term;
+  return new LogView(covered, matches ? log.entries.slice(covered.index - base.index) : []);
 }
 
 /** Returns a cell's value after a save. Saving null deletes the cell. */

@@ -104,8 +104,8 @@ export class TraceReader {
     }
     if (!APPENDING_METHODS.has(method)) return;
     if (method === 'changeServers') this.#facts.server(node).openChanges++;
-    const [said = null] = args;
-    const command = method === 'propose' ? said : { servers: said };
+    const [argument = null] = args;
+    const command = method === 'propose' ? argument : { servers: argument };
     this.#proposals.set(call, command);
     this.#facts.watchers.notify('onProposal', command);
   }
@@ -127,8 +127,8 @@ export class TraceReader {
       return;
     }
     const { index, term } = value;
-    const promised = { event, server, at, command, proposed: { index, term } };
-    this.#facts.watchers.notify('onProposalAccepted', promised);
+    const accepted = { event, server, at, command, proposed: { index, term } };
+    this.#facts.watchers.notify('onProposalAccepted', accepted);
     server.recordShownTerm(term);
     this.#facts.recordLeader(server, term, event);
     this.#facts.entryTree.record(index, { term, command }, undefined, event, 'accepted');

@@ -79,8 +79,8 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
    * Whether a refused request is excused as a heartbeat sent while a snapshot is in flight. Only a
    * plausible number of heartbeats is excused.
    */
-  #isWaitingBeat(line: string, request: SentRequest, now: Millis): boolean {
-    const install = this.#installing.get(line);
+  #isHeartbeatDuringInstall(link: string, request: SentRequest, now: Millis): boolean {
+    const install = this.#installing.get(link);
     if (!install || request.at < install.at) return install !== undefined;
     // Heartbeats may be three times as frequent as necessary.
     return ++install.refused <= MAX_REFUSALS + (3 * (now - install.at)) / HEARTBEAT_INTERVAL;
@@ -89,18 +89,18 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   checkBackoff(received: DeliveredReply): void {
     this.#successes.record(received);
     const { server, from, request, method, reply, at, event } = received;
-    const line = followerKey(server, request.args.term, from);
+    const link = followerKey(server, request.args.term, from);
     if (request.method === 'InstallSnapshot') {
-      this.#installing.delete(line);
+      this.#installing.delete(link);
       if (reply.term === request.args.term)
-        this.#installed.set(line, request.args.lastIncludedIndex);
+        this.#installed.set(link, request.args.lastIncludedIndex);
     }
     if (method !== 'AppendEntries' || request.method !== 'AppendEntries' || reply.success) return;
     const { term, prevLogIndex, prevLogTerm } = request.args;
-    if (reply.term !== term || this.#isWaitingBeat(line, request, at)) return;
-    const isRetry = request.at === this.#lastRefusalTimes.get(line);
-    this.#lastRefusalTimes.set(line, at);
-    const key = `${line} ${prevLogIndex}`;
+    if (reply.term !== term || this.#isHeartbeatDuringInstall(link, request, at)) return;
+    const isRetry = request.at === this.#lastRefusalTimes.get(link);
+    this.#lastRefusalTimes.set(link, at);
+    const key = `${link} ${prevLogIndex}`;
     const before = this.#refused.get(key);
     if (!before) return void this.#refused.set(key, { count: 1, at, first: event });
     // Count immediate retries and regular heartbeats, but not bursts of heartbeats for reads.

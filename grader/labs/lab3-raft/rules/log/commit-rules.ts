@@ -173,28 +173,28 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const start = `${id} leads term ${term} and treats entry ${what} as committed`;
     const lastAck = this.#proveLastAck(id);
     const proven = events.length === 0 && lastAck ? [lastAck] : events;
-    const tell = (rule: (typeof RULES)[number], why: string): void =>
+    const report = (rule: (typeof RULES)[number], why: string): void =>
       this.report(rule, id, `${start}. ${why}`, [...proven, now]);
     const ownTerm = this.facts.leaders.termAt(term, inMemory) === term;
     if (replicated < inMemory && ownTerm && inMemory >= index)
-      return tell(
+      return report(
         'commit-self-durable',
         `Entry ${inMemory} has a majority only if ${id} counts its own copy, but its disk has ` +
           `${describeLogEnd(view)}.`,
       );
     if (entry !== term && replicated >= index)
-      return tell(
+      return report(
         'commit-own-term',
         `A majority has this entry, but it is from term ${entry}, and no majority has ` +
           `acknowledged an entry from term ${term}.`,
       );
     if (replicated < index && inMemory >= index)
-      return tell(
+      return report(
         'commit-self-durable',
         `It has a majority only if it counts its own copy, but its disk has ` +
           `${describeLogEnd(view)}.`,
       );
-    return tell(
+    return report(
       'commit-majority',
       `That takes ${Math.floor(servers / 2) + 1} of ${servers} servers. Its own disk has ` +
         `${describeLogEnd(view)}. Acknowledgments received in this term: ${said}.` +

@@ -50,11 +50,11 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
     onReply: (reply) => backoff.recordReply(reply),
     onReplyDelivered: (received) => backoff.checkBackoff(received),
     onProposal: (command) => proposals.countProposal(command),
-    onProposalAccepted: (promised) => {
-      const { server, proposed } = promised;
+    onProposalAccepted: (accepted) => {
+      const { server, proposed } = accepted;
       if (!server.termsLedInThisLife.has(proposed.term))
-        rules.checkLeaderCompleteness(server, proposed.term, citeProposal(promised));
-      rules.checkProposal(promised);
+        rules.checkLeaderCompleteness(server, proposed.term, citeProposal(accepted));
+      rules.checkProposal(accepted);
     },
     onPuppetRequest: (request) => proposals.countPuppetEntries(request),
     onSaveDurable: (saved) => proposals.checkSavedEntries(saved),
@@ -65,7 +65,7 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
   readonly successes = new LastSuccesses();
   readonly #proposals: ProposalRules;
   /** The log positions that `propose` has returned. */
-  readonly #promised = new Set<string>();
+  readonly #returnedPositions = new Set<string>();
 
   constructor(context: Context, facts: RunFacts, proposals: ProposalRules) {
     super(context, facts);
@@ -217,12 +217,12 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
         `entry ${position(proposed)} is first ${known.how}: ${toText(known.command)}`,
       );
       this.report('propose-index', id, text, [first, now]);
-    } else if (this.#promised.has(position(proposed))) {
+    } else if (this.#returnedPositions.has(position(proposed))) {
       const place = position(proposed);
       const text = `propose on ${id} returns ${place} twice. Each proposal needs its own entry.`;
       this.report('propose-index', id, text, [now]);
     }
-    this.#promised.add(position(proposed));
+    this.#returnedPositions.add(position(proposed));
     const committed = this.facts.committed.at(index);
     if (!committed || committed.by > term || committed.term === term) return;
     const text =

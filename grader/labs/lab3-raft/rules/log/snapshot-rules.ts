@@ -49,7 +49,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
   const needsHistory = isChecked(context, 'snapshot-content');
   return {
     onApply: (server, index, command, event) => {
-      rules.appliesOwn(server, index, event);
+      rules.checkLogDiscarded(server, index, event);
       if (needsHistory) rules.history.recordApplied(index, command);
     },
     onRestore: (server, snapshot, event) => {
@@ -244,7 +244,7 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
    * Reports applying an entry from a log that conflicts with an incoming snapshot. The follower
    * must "discard the entire log" (Figure 13, step 7).
    */
-  appliesOwn({ id, view, pending }: ServerState, index: Index, event: NodeEvent): void {
+  checkLogDiscarded({ id, view, pending }: ServerState, index: Index, event: NodeEvent): void {
     const own = view.entryAt(index);
     const committed = this.facts.committed.at(index);
     if (!own || !committed || committed.term === own.term) return;

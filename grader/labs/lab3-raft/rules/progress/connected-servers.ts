@@ -16,9 +16,9 @@ export function connectedServers(facts: RunFacts): ServerState[] {
   const up = awakeServers(facts);
   if (!facts.world.hasCutLinks) return up;
   const cut = (a: ServerState, b: ServerState) => isCut(facts, a, b);
-  const company = (one: ServerState) => up.filter((other) => !cut(one, other));
+  const reachable = (one: ServerState) => up.filter((other) => !cut(one, other));
   // Build the group greedily, starting with the best-connected servers.
-  const rest = up.toSorted((a, b) => company(b).length - company(a).length);
+  const rest = up.toSorted((a, b) => reachable(b).length - reachable(a).length);
   return rest.reduce<ServerState[]>(
     (all, one) => (all.some((other) => cut(one, other)) ? all : [...all, one]),
     [],

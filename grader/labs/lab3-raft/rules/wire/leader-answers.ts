@@ -54,16 +54,16 @@ class LeaderAnswerRules extends RulesWithFacts<Context, RunFacts> {
   checkStatus(server: ServerState, value: Plain, event: NodeEvent): void {
     const { id, knownTerm, campaigns } = server;
     const answer = `status returns ${toText(value)}`;
-    const tell = (why: string): void =>
+    const report = (why: string): void =>
       this.report('reports-status', id, `On ${id}, ${answer}, but ${why}.`, [cite(event, answer)]);
     const { term, isLeader } = isFields(value) ? value : { term: null, isLeader: null };
     if (typeof term !== 'number' || typeof isLeader !== 'boolean')
-      return tell('term must be a number and isLeader must be a boolean');
-    if (term < knownTerm) return tell(`${id} had already reached term ${knownTerm}`);
+      return report('term must be a number and isLeader must be a boolean');
+    if (term < knownTerm) return report(`${id} had already reached term ${knownTerm}`);
     if (!isLeader) return this.#recordDenial(server, event, { rule: 'reports-status', answer });
     const votes = 1 + (campaigns.get(term)?.granted.size ?? 0);
     if (votes < this.facts.majority && !this.facts.members)
-      tell(`${id} hasn't received a majority of votes in term ${term} since it started`);
+      report(`${id} hasn't received a majority of votes in term ${term} since it started`);
   }
 
   recordRefusal(server: ServerState, command: Plain, event: NodeEvent): void {

@@ -134,7 +134,7 @@ function reportTooManyBytes(
 // ---- Retries to a silent server ----
 
 /** Heartbeats may be three times as frequent as necessary. */
-const HASTY = HEARTBEAT_INTERVAL / 3;
+const MIN_RETRY_GAP = HEARTBEAT_INTERVAL / 3;
 
 /** Returns a key for detecting retries. Requests that start with the same entry share a key. */
 const describeContent = (request: SentRequest): string =>
@@ -158,20 +158,20 @@ function unansweredRequestsRule(context: Context): RunWatcher {
       void waiting.delete(followerKey(server, request.args.term, from)),
     onRequest: (request, server) => {
       const { to, at, args } = request;
-      const line = followerKey(server, args.term, to);
-      const wait = waiting.get(line) ?? { repeated: 0, first: request, sent: new Map() };
-      waiting.set(line, wait);
+      const link = followerKey(server, args.term, to);
+      const wait = waiting.get(link) ?? { repeated: 0, first: request, sent: new Map() };
+      waiting.set(link, wait);
       const content = describeContent(request);
       const before = wait.sent.get(content) ?? -Infinity;
       wait.sent.set(content, at);
-      if (at - before >= HASTY) return;
+      if (at - before >= MIN_RETRY_GAP) return;
       wait.repeated++;
-      const allowed = most + Math.floor((at - wait.first.at) / HASTY);
+      const allowed = most + Math.floor((at - wait.first.at) / MIN_RETRY_GAP);
       if (wait.repeated <= allowed) return;
       const text =
         `${server.id} has received no reply from ${to} for ${formatMs(at - wait.first.at)}. In ` +
-        `that time it resent ${wait.repeated} requests within ${Math.ceil(HASTY)} ms of the ` +
-        `previous copy. The limit is ${allowed}.`;
+        `that time it resent ${wait.repeated} requests within ${Math.ceil(MIN_RETRY_GAP)} ms ` +
+        `of the previous copy. The limit is ${allowed}.`;
       context.report('few-messages', server.id, text, [
         cite(wait.first.event, `sends to ${to} and receives no replies from then on`),
         citeRequest(request),
@@ -190,26 +190,26 @@ function duplicateHeartbeatRule(context: Context): RunWatcher {
   let count = 0;
   return {
     onReplyDelivered: ({ server, from, request, method, reply }) => {
-      const line = followerKey(server, request.args.term, from);
+      const link = followerKey(server, request.args.term, from);
       // A reply can justify a retry, so the next request isn't a duplicate.
-      last.delete(line);
+      last.delete(link);
       if (method === 'AppendEntries' && !reply.success)
-        refusals.set(line, (refusals.get(line) ?? 0) + 1);
+        refusals.set(link, (refusals.get(link) ?? 0) + 1);
     },
     onRequest: (request, server) => {
       const { method, args, to, at } = request;
       if (method !== 'AppendEntries') return;
-      const line = followerKey(server, args.term, to);
-      const before = last.get(line);
+      const link = followerKey(server, args.term, to);
+      const before = last.get(link);
       const text = describeRequest(request);
-      last.set(line, { text, request });
+      last.set(link, { text, request });
       if (before?.text !== text) return;
       const gap = at - before.request.at;
       if (gap > 0.4 * HEARTBEAT_INTERVAL || ++count <= most) return;
       const said =
         `${server.id} sent the same AppendEntries to ${to} twice within ${formatMs(gap)}. This ` +
         `has happened ${count} times in this run, and the limit is ${most}.` +
-        (describeVoteGap(server, args.term, gap) || describeRefusals(to, refusals.get(line)));
+        (describeVoteGap(server, args.term, gap) || describeRefusals(to, refusals.get(link)));
       context.report('few-messages', server.id, said, [
         citeRequest(before.request),
         citeRequest(request),

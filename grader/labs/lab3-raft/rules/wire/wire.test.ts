@@ -33,7 +33,7 @@ const answer = (method: string, reply: object) => ({
   delivery: 2,
   reply,
 });
-const misfit = (message: object | string | null) =>
+const findErrorPath = (message: object | string | null) =>
   wire.findSchemaError(message as never, 'n1')?.path;
 
 const right: readonly object[] = [
@@ -112,11 +112,11 @@ const cells: readonly (readonly [string, unknown, string | undefined])[] = [
 
 describe('wire-format', () => {
   test.each(right)('accepts %j', (message) => {
-    expect(misfit(message)).toBeUndefined();
+    expect(findErrorPath(message)).toBeUndefined();
   });
 
   test.each(wrong)('rejects %j', (message, path) => {
-    expect(misfit(message)).toBe(path);
+    expect(findErrorPath(message)).toBe(path);
   });
 
   test.each(cells)('cell %s with %j: %s', (cell, value, path) => {
