@@ -15,7 +15,7 @@ export const citeArrival = ({ event, request }: DeliveredRequest): Evidence =>
 export const citeProposal = ({ event, proposed: { index, term } }: AcceptedProposal): Evidence =>
   cite(event, () => `${event.method} returns index ${index} in term ${term}`);
 
-/** The request or reply from which a server learned of a term. */
+/** Cites the request or reply from which a server learned of a term. */
 export const citeTermArrival = ({ term, source }: ReceivedTerm): Evidence =>
   'reply' in source
     ? cite(source.event, `receives from ${source.from}: ${source.method} reply with term ${term}`)

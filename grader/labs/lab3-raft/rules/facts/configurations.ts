@@ -13,7 +13,7 @@ export function isConfiguration(command: Command): command is Configuration {
   return Array.isArray(servers) && servers.every((one) => typeof one === 'string');
 }
 
-/** The servers of the newest configuration on a disk; `first` if it has none. */
+/** Returns the members of the newest saved configuration, or `first` if there is none. */
 export const findNewestServers = (
   { view, snapshot }: ServerDisk,
   first: readonly NodeId[],

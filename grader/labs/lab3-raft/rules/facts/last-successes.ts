@@ -6,7 +6,7 @@ import type { DeliveredReply } from './run-watcher.ts';
 
 /** Tracks each follower's last successful AppendEntries reply, which determines nextIndex. */
 export class LastSuccesses {
-  /** By leader, then by follower. */
+  /** Keyed by leader, then by follower. */
   readonly #successes = new Map<NodeId, Map<NodeId, DeliveredReply>>();
 
   record(delivered: DeliveredReply): void {

@@ -82,7 +82,7 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   #isHeartbeatDuringInstall(link: string, request: SentRequest, now: Millis): boolean {
     const install = this.#installing.get(link);
     if (!install || request.at < install.at) return install !== undefined;
-    // Heartbeats may be three times as frequent as necessary.
+    // Allow heartbeats at up to three times the recommended rate.
     return ++install.refused <= MAX_REFUSALS + (3 * (now - install.at)) / HEARTBEAT_INTERVAL;
   }
 

@@ -237,7 +237,7 @@ export function describeMissedRestore(server: ServerState, index: Index): string
     : '';
 }
 
-/** Points out that the next entry to apply has a null command, if so. Begins with a space. */
+/** Returns a hint if the next entry to apply has a null command. Begins with a space. */
 export function describeNextNull({ view, lastApplied }: ServerState): string {
   return view.entryAt(lastApplied + 1)?.command === null
     ? ` Entry ${lastApplied + 1} has the command null. Apply it too, even if it is a no-op.`

@@ -133,7 +133,7 @@ function reportTooManyBytes(
 
 // ---- Retries to a silent server ----
 
-/** Heartbeats may be three times as frequent as necessary. */
+/** A retry sooner than this is rapid. Allows heartbeats at three times the recommended rate. */
 const MIN_RETRY_GAP = HEARTBEAT_INTERVAL / 3;
 
 /** Returns a key for detecting retries. Requests that start with the same entry share a key. */
