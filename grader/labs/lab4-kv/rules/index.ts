@@ -11,6 +11,7 @@ import { logRules } from './log/log-rules.ts';
 import { memoryRules } from './sessions/memory-rules.ts';
 import { nameRules } from './sessions/name-rules.ts';
 import { oldSessionsRule } from './sessions/old-sessions-rule.ts';
+import { peekRule } from './log/peek-rule.ts';
 import { progressRules } from './progress/progress-rules.ts';
 import { raftRulesMonitor, raftRuleTexts } from './log/raft-rules.ts';
 import { readRules } from './reads/read-rules.ts';
@@ -31,6 +32,7 @@ const groups = [
   commitRules,
   answerRules,
   copyRules,
+  peekRule,
   historyRules,
   logRules,
   clerkRules,

@@ -33,5 +33,10 @@ export default defineScenario({
     });
     cut.end();
     await write('c1', 'other');
+    // Compaction must also continue after a restart.
+    if (!story.vary('restart', [false, false, false, true])) return;
+    story.crash(away);
+    story.restart(away);
+    await writeUntilSnapshot(story, story.serverIds, () => story.put('c1', { key: 'other0' }));
   },
 });

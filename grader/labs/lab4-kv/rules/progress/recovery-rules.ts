@@ -1,6 +1,11 @@
 /** Judges the final check: once the faults have ended, `unknown` is no longer an answer. */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
-import type { Key, Operation } from '../../../../../labs/lab4-kv/types.ts';
+import {
+  DEADLINE,
+  type CallOptions,
+  type Key,
+  type Operation,
+} from '../../../../../labs/lab4-kv/types.ts';
 import type { Monitor } from '../../../../kit/monitor.ts';
 import { cite, formatMs, isFields, proof } from '../../../../kit/values.ts';
 import { formatKey, formatOperation } from '../../story/labels.ts';
@@ -59,8 +64,16 @@ class RecoveryRules implements Monitor {
       this.#isolations += event.phase === 'begin' ? 1 : -1;
     else if (event.type === 'deliver' && !event.late) {
       const status = parseClientReply(event.message)?.reply.status;
-      if (status === 'session-expired') this.#expiries.set(event.node, event);
+      if (status === 'session-expired') this.#observeExpiry(event);
     }
+  }
+
+  #observeExpiry(expiry: EventOf<'deliver'>): void {
+    this.#expiries.set(expiry.node, expiry);
+    // A pending call may never succeed now, but it must still return.
+    for (const call of this.#pending.values())
+      if (call.invoked.node === expiry.node && call.invoked.method === 'call')
+        this.#expectReturn(call, expiry, timeLimitOf(call) + MAX_CALL_TIME);
   }
 
   #forget(isAbandoned: (attempt: Attempt) => boolean): void {
@@ -76,10 +89,10 @@ class RecoveryRules implements Monitor {
     if (method === 'call') {
       // A shrunk run may call a clerk that is still busy. Its earlier call may then never end.
       this.#forget((other) => isSameTarget(other, attempt));
-      const expiry = this.#expiries.get(node);
-      if (expiry) this.#context.after(MAX_CALL_TIME, () => this.#checkPending(attempt, expiry));
     }
     this.#pending.set(invoked.call, attempt);
+    const expiry = this.#expiries.get(node);
+    if (expiry && method === 'call') this.#expectReturn(attempt, expiry, MAX_CALL_TIME);
   }
 
   #observeReturn(returned: EventOf<'return'>): void {
@@ -126,32 +139,31 @@ class RecoveryRules implements Monitor {
     return this.#isolations > 0 ? undefined : this.#findOwners(key)?.since;
   }
 
-  /** Covers the calls after an expiry, which `calls-succeed` exempts. */
-  #checkPending(call: Attempt, expiry: EventOf<'deliver'>): void {
+  /** Covers the clients that `calls-succeed` exempts, because one of their sessions has expired. */
+  #expectReturn(call: Attempt, expiry: EventOf<'deliver'>, limit: Millis): void {
     const { invoked, operation } = call;
     const { node } = invoked;
-    // A newer expiry may belong to this call, which then can't succeed.
+    // A newer expiry has set its own limit.
     if (!this.#pending.has(invoked.call) || this.#expiries.get(node) !== expiry) return;
     const now = this.#context.now();
-    const remaining = (this.#findCalmSince(operation.key) ?? now) + MAX_CALL_TIME - now;
+    const remaining = Math.max(invoked.at, this.#findCalmSince(operation.key) ?? now) + limit - now;
     if (remaining > 0.01)
-      return this.#context.after(remaining, () => this.#checkPending(call, expiry));
+      return this.#context.after(remaining, () => this.#expectReturn(call, expiry, limit));
     const text =
-      `${node} received session-expired, and its later ${formatOperation(operation)} has been ` +
-      `pending for ${formatMs(now - invoked.at)}. Without faults, the limit is ` +
-      `${formatMs(MAX_CALL_TIME)}.`;
-    this.#context.report('clerk-recovers', node, text, [
+      `${node} received session-expired, and its ${formatOperation(operation)} has been pending ` +
+      `for ${formatMs(now - invoked.at)}. Without faults, the limit is ${formatMs(MAX_CALL_TIME)}.`;
+    const evidence = [
       cite(expiry, `receives session-expired from ${expiry.from}`),
       cite(invoked, `calls ${formatOperation(operation)}`),
       proof(now, node, 'the call is still pending'),
-    ]);
+    ].toSorted((a, b) => a.at - b.at);
+    this.#context.report('clerk-recovers', node, text, evidence);
   }
 
   #checkCall(call: EndedAttempt): void {
     const { invoked, operation, status, target } = call;
-    const { within = Infinity } = invoked.args[2] as { readonly within?: Millis };
     // Other clerks' calls could evict each new session.
-    if (status === 'ok' || within < MAX_CALL_TIME || this.#pending.size > 0) {
+    if (status === 'ok' || timeLimitOf(call) < MAX_CALL_TIME || this.#pending.size > 0) {
       this.#failedCalls = [];
       return;
     }
@@ -170,6 +182,9 @@ class RecoveryRules implements Monitor {
     this.#context.report('clerk-recovers', invoked.node, text, evidence);
   }
 }
+
+const timeLimitOf = ({ invoked }: Attempt): Millis =>
+  (invoked.args[2] as CallOptions).within ?? DEADLINE;
 
 const isSameTarget = (a: Attempt, b: Attempt): boolean =>
   a.invoked.node === b.invoked.node && a.target === b.target;
