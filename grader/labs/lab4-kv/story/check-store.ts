@@ -1,17 +1,17 @@
-/** The parts of the final check that Labs 4 and 5 share. Rules judge all the answers. */
+/** The stages of the final check, some of which Lab 5 reuses. Rules judge all the answers. */
 import type { Millis, NodeId } from '#harness';
 import type { Key, Operation } from '../../../../labs/lab4-kv/types.ts';
 import { MAX_UNKNOWN_CALLS } from '../rules/progress/recovery-rules.ts';
 import { MAX_REPLY_TIME, type KvStory } from './kv-story.ts';
 import { unlessCrashed, varyOperation } from './wide-traffic.ts';
 
-export type StoreCheck = {
+type StoreCheck = {
   /** The keys to read. */
   readonly keys: readonly Key[];
-  /** The keys to write and read back. */
-  readonly newKeys: readonly Key[];
-  /** The servers that hold a key, in the order in which to try them. */
-  readonly serversOf: (key: Key) => readonly NodeId[];
+  /** The key to write and read back. */
+  readonly newKey: Key;
+  /** The servers, in the order in which to try them. */
+  readonly listServers: () => readonly NodeId[];
   /** Whether the scenario's step requires clerks. */
   readonly hasClerks: boolean;
   /** Whether it requires duplicate detection. Without that, clerks only read. */
@@ -74,14 +74,10 @@ export const putUntilAnswered = (
 async function readKeys(
   story: KvStory,
   keys: readonly Key[],
-  { serversOf }: StoreCheck,
+  { listServers }: StoreCheck,
 ): Promise<boolean> {
   const read = (key: Key): Promise<boolean> =>
-    askUntilAnswered(
-      story,
-      () => serversOf(key),
-      () => ({ op: 'get', key }),
-    );
+    askUntilAnswered(story, listServers, () => ({ op: 'get', key }));
   for (let i = 0; i < keys.length; i += CONCURRENT_READS) {
     const results = await Promise.all(keys.slice(i, i + CONCURRENT_READS).map(read));
     if (results.includes(false)) return false;
@@ -90,11 +86,10 @@ async function readKeys(
 }
 
 /** Has each client complete a call, with the clerks whose last call failed if there are any. */
-async function callClerks(story: KvStory, { newKeys, hasSessions }: StoreCheck): Promise<void> {
+async function callClerks(story: KvStory, { newKey, hasSessions }: StoreCheck): Promise<void> {
   for (const [i, client] of story.clientIds.entries()) {
-    const newKey = newKeys[i % newKeys.length];
     const failed = story.listFailedCalls(client).slice(0, MAX_CLERKS_PER_CLIENT);
-    const fresh = newKey && story.hasClerk(client) ? [{ clerk: 0, key: newKey }] : [];
+    const fresh = story.hasClerk(client) ? [{ clerk: 0, key: newKey }] : [];
     for (const { clerk, key } of failed.length > 0 ? failed : fresh)
       for (let tries = 0; tries < MAX_UNKNOWN_CALLS; tries++) {
         const operation: Operation =
@@ -113,20 +108,17 @@ export function waitForCatchUp(story: KvStory, servers: readonly NodeId[]): Prom
 }
 
 /**
- * Reads every key, writes new ones, has every client complete a call, and compares the replicas.
- * Returns false if a request was never answered.
+ * Reads every key, writes a new one, has every client complete a call, and compares the replicas.
  */
-export async function checkStore(story: KvStory, check: StoreCheck): Promise<boolean> {
-  const { keys, newKeys, serversOf, hasClerks } = check;
-  if (!(await readKeys(story, keys, check))) return false;
-  for (const key of newKeys)
-    if (!(await putUntilAnswered(story, () => serversOf(key), key))) return false;
+export async function checkStore(story: KvStory, check: StoreCheck): Promise<void> {
+  const { keys, newKey, listServers, hasClerks } = check;
+  if (!(await readKeys(story, keys, check))) return;
+  if (!(await putUntilAnswered(story, listServers, newKey))) return;
   if (hasClerks) await callClerks(story, check);
-  if (!(await readKeys(story, newKeys, check))) return false;
+  if (!(await readKeys(story, [newKey], check))) return;
   await story.waitForCalls();
   await story.waitForReplies();
   // `replicas-agree` can only compare servers that have applied the same entries.
-  await Promise.all(newKeys.map((key) => waitForCatchUp(story, serversOf(key))));
+  await waitForCatchUp(story, listServers());
   await story.compareCopies();
-  return true;
 }

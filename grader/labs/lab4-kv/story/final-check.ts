@@ -38,8 +38,8 @@ export async function runFinalCheck(story: KvStory, scenario: Scenario): Promise
   await deliverLateRequests(story);
   await checkStore(story, {
     keys: story.usedKeys,
-    newKeys: [NEW_KEY],
-    serversOf: listServers,
+    newKey: NEW_KEY,
+    listServers,
     hasClerks: step >= 'B1',
     hasSessions: step >= 'B3',
   });

@@ -15,7 +15,10 @@ import type { RuleContext } from '../rule-texts.ts';
 export const RECOVERY_RULES = ['store-recovers', 'clerk-recovers'] as const;
 type Context = RuleContext<typeof RECOVERY_RULES>;
 
-/** Returns the running servers that must serve a key, if any, and the time of their last fault. */
+/**
+ * Returns the running servers that must serve a key, if any, and the time of their last fault. If
+ * they all reply `not-leader`, the first one is blamed.
+ */
 export type FindOwners = (
   key: Key,
 ) => { readonly servers: readonly NodeId[]; readonly since: Millis } | undefined;
@@ -119,16 +122,18 @@ class RecoveryRules implements Monitor {
     this.#failedRequests.set(id, failed);
     const byServer = owners.servers.map((server) => failed.filter((one) => one.target === server));
     if (byServer.some(({ length }) => length < MIN_FAILURES_PER_SERVER)) return;
-    const latest = failed.filter((one) => byServer.some((all) => all.at(-1) === one));
+    const latest = byServer.flatMap((all) => all.slice(-1));
     const blamed = latest.find((one) => one.status !== 'not-leader') ?? latest[0];
     if (!blamed) return;
     const text =
       `No server executes a ${kind} of key ${formatKey(operation.key)}, although a majority has ` +
       `been connected for ${formatMs(returned.at - owners.since)}: ` +
       `${latest.map(describeFailure).join(', ')}. The limit is ${formatMs(MAX_CALL_TIME)}.`;
-    const evidence = latest.map((one) =>
-      cite(one.returned, `${formatOperation(one.operation)} fails: ${describeFailure(one)}`),
-    );
+    const evidence = latest
+      .toSorted((a, b) => a.returned.at - b.returned.at)
+      .map((one) =>
+        cite(one.returned, `${formatOperation(one.operation)} fails: ${describeFailure(one)}`),
+      );
     this.#context.report('store-recovers', blamed.target, text, evidence);
   }
 
