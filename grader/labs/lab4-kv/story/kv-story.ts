@@ -65,7 +65,6 @@ export class KvStory extends RaftStory {
   constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
     super(world, witnesses, program);
     this.world.observe((event) => this.#observeRequests(event));
-    this.onProposal(({ node }) => void this.proposers.add(node));
   }
 
   #observeRequests(event: TraceEvent): void {
@@ -77,9 +76,10 @@ export class KvStory extends RaftStory {
       if (asked) this.#underWay.delete(asked);
     } else if (event.type === 'send')
       this.#unanswered.delete(parseClientReply(event.message)?.delivery ?? -1);
-    else if (event.type === 'probe' && event.name === 'proposed' && this.#lastRequestAt)
-      this.#lag ??= event.at - this.#lastRequestAt;
-    else if (event.type === 'crash')
+    else if (event.type === 'probe' && event.name === 'proposed') {
+      if (this.#lastRequestAt) this.#lag ??= event.at - this.#lastRequestAt;
+      if ((event.data as { readonly where?: Plain }).where) this.proposers.add(event.node);
+    } else if (event.type === 'crash')
       for (const [delivery, node] of this.#unanswered)
         if (node === event.node) this.#unanswered.delete(delivery);
   }

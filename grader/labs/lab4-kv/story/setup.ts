@@ -1,6 +1,6 @@
 /** Varies by seed what scenarios leave open. Seed 1 always gets the plainest setup. */
 import { createDice, type Intervention, type Millis, type NodeId, type Plain } from '#harness';
-import { MAX_LOG, type Key } from '../../../../labs/lab4-kv/types.ts';
+import type { Key } from '../../../../labs/lab4-kv/types.ts';
 import { keepBareMajority } from '../../../kit/bare-majority.ts';
 import { isFields } from '../../../kit/values.ts';
 import { putUntilAnswered, waitForCatchUp } from './check-store.ts';
@@ -10,7 +10,7 @@ import { parseClientRequest } from './wire.ts';
 
 /** The number of servers, for a scenario that never needs to tolerate the loss of one. */
 export const varyClusterSize = (story: KvStory): number =>
-  story.vary('cluster size', [3, 3, 3, 2, 3, 5, 2, 4]);
+  story.vary('cluster size', [3, 2, 3, 4, 3, 2, 2, 5]);
 
 const ROUND_TRIP: Millis = 15;
 const MAX_LATE_REQUESTS = 12;
@@ -82,13 +82,14 @@ async function restartFromSnapshots(story: KvStory, group: ReplicaGroup): Promis
   await restartGroup(story, group);
 }
 
-/** Isolates a minority while the others execute a few writes, or more than a log may hold. */
+/** Isolates a minority while the others execute a few writes, or enough for a snapshot. */
 async function buildBacklog(story: KvStory, group: ReplicaGroup): Promise<void> {
   const { core, end } = keepBareMajority(story, [group.servers], group.servers.slice(1));
-  const size = group.hasSnapshots && story.dice.chance(0.5) ? MAX_LOG : story.dice.integer(0, 8);
   const majority = { ...group, servers: core };
-  let [isAnswered] = await write(story, majority, 1);
-  for (let i = 0; i < size && isAnswered; i += 4) [isAnswered] = await write(story, majority, 4);
+  await write(story, majority, 1);
+  if (group.hasSnapshots && story.dice.chance(0.5))
+    await writeUntilSnapshot(story, core, () => write(story, majority, 4));
+  else await write(story, majority, story.dice.integer(0, 6));
   end();
   await waitForCatchUp(story, group.servers);
 }
@@ -105,7 +106,7 @@ export async function varyRecovery(story: KvStory, group: ReplicaGroup): Promise
     undefined,
     buildBacklog,
     undefined,
-    restartGroup,
+    group.hasSnapshots ? restartGroup : undefined,
     undefined,
   ]);
   // The group must make progress first, or a restart could rescue a stuck server.

@@ -132,7 +132,9 @@ const partsOf = (command: Plain): readonly Plain[] =>
 
 /** The sessions of the requests that a command holds, at any depth. */
 export function sessionsIn(command: Plain): readonly Session[] {
-  const inner = partsOf(command).flatMap(sessionsIn);
+  const inner: Session[] = [];
+  for (const part of partsOf(command))
+    if (typeof part === 'object') inner.push(...sessionsIn(part));
   if (!isRequest(command)) return inner;
   const { session } = command as unknown as { readonly session?: Session };
   return typeof session?.clientId === 'string' ? [session, ...inner] : inner;
