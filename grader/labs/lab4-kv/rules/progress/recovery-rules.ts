@@ -60,12 +60,13 @@ class RecoveryRules implements Monitor {
   }
 
   observe(event: TraceEvent): void {
-    if (event.type === 'invoke') this.#observeInvoke(event);
-    else if (event.type === 'return') this.#observeReturn(event);
-    else if (event.type === 'crash') this.#forget(({ invoked }) => invoked.node === event.node);
-    else if (event.type === 'fault' && event.kind === 'isolate')
+    const { type } = event;
+    if (type === 'invoke') this.#observeInvoke(event);
+    else if (type === 'return') this.#observeReturn(event);
+    else if (type === 'crash') this.#forget(({ invoked }) => invoked.node === event.node);
+    else if (type === 'fault' && event.kind === 'isolate')
       this.#isolations += event.phase === 'begin' ? 1 : -1;
-    else if (event.type === 'deliver' && !event.late) {
+    else if (type === 'deliver' && !event.late) {
       const status = parseClientReply(event.message)?.reply.status;
       if (status === 'session-expired') this.#observeExpiry(event);
     }
@@ -103,8 +104,10 @@ class RecoveryRules implements Monitor {
     if (!attempt) return;
     this.#pending.delete(returned.call);
     const status = isFields(returned.value) ? returned.value['status'] : undefined;
-    if (returned.method === 'ask') this.#checkRequest({ ...attempt, returned, status });
-    else this.#checkCall({ ...attempt, returned, status });
+    const { invoked, target, operation } = attempt;
+    const ended = { invoked, target, operation, returned, status };
+    if (returned.method === 'ask') this.#checkRequest(ended);
+    else this.#checkCall(ended);
   }
 
   // ---- store-recovers ----
