@@ -1,7 +1,7 @@
 import type { NodeId } from '#harness';
 import type { Operation } from '../../../../labs/lab4-kv/types.ts';
 import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
-import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
+import type { Scenario } from '../../../kit/scenario.ts';
 import { askUntilAnswered, checkStore, endFaults, putUntilAnswered } from './check-store.ts';
 import type { KvStory } from './kv-story.ts';
 import { deliverLateRequests, varyLeader, varyRecovery } from './setup.ts';
@@ -26,7 +26,7 @@ async function checkBareMajority(story: KvStory): Promise<void> {
 /** Ends a Lab 4 scenario, asking only for what its step requires. */
 export async function runFinalCheck(story: KvStory, scenario: Scenario): Promise<void> {
   if (story.serverIds.length === 0) return;
-  const step = lastStepOf(scenario);
+  const [step] = scenario.steps; // The later steps only add rules.
   const listServers = (): readonly NodeId[] => sortLeaderFirst(story, story.serversUp());
   if (endsWithBareMajority(story, scenario)) await checkBareMajority(story);
   await endFaults(story);

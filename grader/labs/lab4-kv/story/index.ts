@@ -2,7 +2,7 @@
 import { findMissingField } from '../rules/wire/wire-rules.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
-import { hasFinalCheck, lastStepOf } from '../../../kit/scenario.ts';
+import { hasFinalCheck } from '../../../kit/scenario.ts';
 import { lab4Rules } from '../rules/index.ts';
 import { createKvBoot } from './boot.ts';
 import { KvStory } from './kv-story.ts';
@@ -95,7 +95,7 @@ export const kit: LabKit = {
   rules: lab4Rules,
   createStory(world, scenario, program) {
     const story = new KvStory(world, scenario.witnesses, program);
-    const step = lastStepOf(scenario);
+    const [step] = scenario.steps;
     // Step C1's snapshots need not include the sessions yet.
     if (hasFinalCheck(scenario) && step >= 'B3' && step !== 'C1') keepLateRequests(story);
     return story;
