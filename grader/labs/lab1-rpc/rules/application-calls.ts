@@ -1,4 +1,4 @@
-/** What the application asks of its node, and what it is told. */
+/** Tracks the calls and intents that applications make, and the results that they get. */
 import type { EventOf } from '#harness';
 import { isFields } from '../../../kit/values.ts';
 import type { WorldFacts } from '../../../kit/facts.ts';
@@ -16,7 +16,7 @@ type PendingInvocation =
 type CallDetails = Pick<Call, 'to' | 'method' | 'args' | 'deadline' | 'intent'>;
 
 export class ApplicationCalls {
-  /** By memo. */
+  /** Every call and intent, keyed by memo. */
   readonly calls = new Map<string, Call>();
   readonly #world: WorldFacts<NodeState>;
   readonly #watchers: Watchers<RunWatcher>;
@@ -61,7 +61,8 @@ export class ApplicationCalls {
   }
 
   /**
-   * An intent already known has no effect; one whose `intend` was cut short may be known or not.
+   * Repeating an intent has no effect. But if a crash interrupted the first `intend`, the client
+   * may not have saved it, so a different call under the same name replaces it.
    */
   #recordIntent(event: EventOf<'invoke'>): Call | undefined {
     const [intent, to, method, args] = event.args;

@@ -1,4 +1,4 @@
-/** What the books on the disk may say. Judged at each save, when it is durable. */
+/** Checks the bank's ledger (the `books` cell) each time a save becomes durable. */
 import type { EventOf } from '#harness';
 import type { Books } from '../../../../labs/lab1-rpc/types.ts';
 import type { RuleContext } from './rule-texts.ts';
@@ -148,13 +148,16 @@ class BooksRules extends Rules<Context> {
   }
 }
 
-/** A copy that a story has made has no sender. It is known only if there was just one request. */
+/**
+ * Finds the request behind a delivery. A duplicate that the scenario injected has a new message ID,
+ * so it can be matched only if the client had sent exactly one request.
+ */
 function findRequest({ requests }: Call, { id, at }: EventOf<'deliver'>): Request | undefined {
   const earlier = [...requests.values()].filter((one) => one.at <= at);
   return requests.get(id) ?? (earlier.length === 1 ? earlier[0] : undefined);
 }
 
-/** Nobody asked for this entry, so its correct value is unknown. Another rule reports that. */
+/** An entry that matches no call has no expected value. `nothing-invented` reports it. */
 const hasUnknownValue = ({ value }: LedgerEntry): boolean => value === undefined;
 
 function describeLastEntry(books: Books | undefined): string {

@@ -4,15 +4,15 @@ import type { Evidence } from '../../../kit/monitor.ts';
 import { cite, toText } from '../../../kit/values.ts';
 
 /**
- * What an application asked for, known by its memo: a call of one life, or an intent that
- * outlives it.
+ * An application's call, identified by its memo. An ordinary call ends when its node crashes, but
+ * an intent survives restarts.
  */
 export type Call = {
   readonly event: EventOf<'invoke'>;
   readonly memo: string;
   readonly node: NodeId;
   readonly life: number;
-  /** Which client of its node, in which life. */
+  /** Identifies the client object within its node. The value changes on each restart. */
   readonly client: string;
   readonly to: NodeId;
   readonly method: string;
@@ -20,10 +20,10 @@ export type Call = {
   readonly at: Millis;
   /** Infinity for an intent. */
   readonly deadline: Millis;
-  /** Its node's own time when it was made: see `awakeTime`. */
+  /** The node's `awakeTime` when the call was made. */
   readonly awakeBefore: Millis;
   readonly intent?: Intent;
-  /** Requests for it carried these. */
+  /** The request IDs that the client has used for this call. */
   readonly ids: Set<string>;
   readonly requests: Map<MessageId, Request>;
   first?: Request;
@@ -31,27 +31,27 @@ export type Call = {
   /** The genuine requests that reached its server, and the server's latest reply. */
   readonly requestArrivals: EventOf<'deliver'>[];
   lastReplySent?: EventOf<'send'>;
-  /** What has come to its node under one of its ids. */
+  /** The replies that reached the client with one of this call's IDs, before the call ended. */
   readonly receivedReplies: ReceivedReply[];
-  /** The first intact reply in the latest life that received one, even if the call was over. */
+  /** The first untouched reply to the latest incarnation that got one, even if the call ended. */
   firstReplyInLife?: EventOf<'deliver'>;
   settled?: EventOf<'return'>;
-  /** Settled, or its life has ended; an intent is over when it is forgotten. */
+  /** A call is over once it returns or its node crashes. An intent is over once it's forgotten. */
   isOver: boolean;
 };
 
 export type Intent = {
-  /** As reports show it. */
+  /** The intent's name, formatted for reports. */
   readonly name: string;
-  /** How often its node's memory had become durable when it was intended. */
+  /** The node's `memorySaves` count when `intend` was called. */
   readonly memoriesBefore: number;
-  /** `intend` has returned: it will be done, whatever crashes. */
+  /** Set when `intend` returns. From then on, the intent must be carried out despite crashes. */
   promised?: EventOf<'return'>;
   reportedOutcome?: EventOf<'return'>;
   forgotten?: EventOf<'invoke'>;
 };
 
-/** A request that a node's own code sent. */
+/** A request that the program sent, as opposed to one that the scenario forged. */
 export type Request = {
   readonly event: EventOf<'send'>;
   readonly at: Millis;
@@ -62,7 +62,7 @@ export type Request = {
   readonly memo: string;
   readonly method: string;
   readonly args: Plain;
-  /** What its client says beside the call. */
+  /** The request's `extra` field, whose format the student defines. */
   readonly extra: Plain | undefined;
   readonly call: Call | undefined;
 };
@@ -75,15 +75,15 @@ export type ReceivedReply = {
   readonly id: string;
   readonly status: string;
   readonly value: Plain | undefined;
-  /** Its sender said it, to this node. */
+  /** Whether the server really sent this content to this node. A replayed copy counts. */
   readonly isGenuine: boolean;
-  /** Nobody laid a hand on it: a seal may refuse the others. */
+  /** Whether the reply was neither injected nor tampered with, so the client must accept it. */
   readonly isUntouched: boolean;
-  /** Its id names other calls too, so whose answer it is only its value can tell. */
+  /** Whether several calls used this ID. If so, only the value shows which one it answers. */
   readonly hasSharedId: boolean;
 };
 
-/** An application waits for the outcome of an intent. */
+/** An application's request for the outcome of an intent. */
 export type OutcomeQuery = {
   readonly event: EventOf<'invoke'>;
   readonly call: Call;

@@ -1,4 +1,4 @@
-/** What must have happened when the world has been kind for long enough. */
+/** Liveness checks: conditions that must hold after a long enough period without faults. */
 import type { Millis, NodeId } from '#harness';
 import type { WorldFacts } from '../../../kit/facts.ts';
 import type { MonitorContext } from '../../../kit/monitor.ts';
@@ -6,15 +6,15 @@ import type { NodeState } from './node-state.ts';
 import { ROUNDING_ERROR } from './rounding-error.ts';
 import type { RunWatcher } from './run-watcher.ts';
 
-/** ms of calm, with both nodes awake, after which a call has been answered. */
+/** The time limit in ms for answering a call while both nodes are up and there are no faults. */
 export const ANSWER_DEADLINE = 4_000;
 
 export type DeadlineCheck = {
   readonly since: Millis;
   readonly nodes: readonly [client: NodeId, server: NodeId];
-  /** Nothing more is asked. */
+  /** Returns true once the condition holds or no longer applies. */
   readonly isMet: () => boolean;
-  /** Told if it is not met in time, with the moment from which the world was kind. */
+  /** Called if the deadline passes. `since` is the start of the fault-free period. */
   readonly reportMissed: (since: Millis) => void;
 };
 
@@ -24,7 +24,7 @@ export class DeadlineChecks {
   readonly #world: WorldFacts<NodeState>;
   readonly #clock: Clock;
   #open = new Set<DeadlineCheck>();
-  /** One timer at a time for each demand. */
+  /** The checks that already have a timer running. */
   readonly #waiting = new Set<DeadlineCheck>();
 
   constructor(world: WorldFacts<NodeState>, clock: Clock) {
@@ -32,7 +32,7 @@ export class DeadlineChecks {
     this.#clock = clock;
   }
 
-  /** To be told of whatever may make the world kind. */
+  /** Reruns the checks whenever a fault-free period may have begun. */
   readonly watcher: RunWatcher = {
     onCalm: () => this.#recheckAll(),
     onAwake: () => this.#recheckAll(),
@@ -47,7 +47,7 @@ export class DeadlineChecks {
     for (const demand of this.#open) this.#check(demand);
   }
 
-  /** Since when nothing has stood in the way; undefined if something does now. */
+  /** Returns when the two nodes' fault-free period began, or undefined if they aren't in one. */
   #undisturbedSince({ since, nodes }: DeadlineCheck): Millis | undefined {
     const world = this.#world;
     const both = nodes.map((id) => world.node(id));

@@ -1,4 +1,4 @@
-/** A hand-written run of a bank and its clients. */
+/** Builds a trace of a bank and its clients event by event, for testing the rules. */
 import { pack, type Millis, type NodeId, type Plain } from '#harness';
 import { emptyBooks, enter } from '../../../../labs/lab1-rpc/bank.ts';
 import type { Books } from '../../../../labs/lab1-rpc/types.ts';
@@ -17,7 +17,7 @@ type CallOptions = {
 const BANK = 'bank';
 
 export class HandWrittenBankRun extends HandWrittenRun {
-  /** What the bank's disk says. */
+  /** The ledger on the bank's disk. */
   books: Books = emptyBooks;
   readonly #calls = new Map<
     string,
@@ -29,7 +29,7 @@ export class HandWrittenBankRun extends HandWrittenRun {
     for (const node of [BANK, 'c1', 'c2']) this.start(node);
   }
 
-  /** The rules that were broken, in the order in which they were told. */
+  /** The IDs of the violated rules, in the order in which they were reported. */
   get brokenRules(): readonly string[] {
     return [...new Set(this.violations.map(({ rule }) => rule))];
   }
@@ -69,7 +69,7 @@ export class HandWrittenBankRun extends HandWrittenRun {
     return this.#return(memo, 'intend', null);
   }
 
-  /** Intends, saves and promises, in one millisecond. */
+  /** Records a complete `intend`: the call, the save and the return. Takes one millisecond. */
   intendAndSave(node: NodeId, memo: string): this {
     this.intend(node, memo).save(node, { memory: [memo] });
     return this.returnIntend(memo);
@@ -106,7 +106,7 @@ export class HandWrittenBankRun extends HandWrittenRun {
     return this.emit({ type: 'return', node, life: this.life(node), call, method, value });
   }
 
-  // ---- The wire ----
+  // ---- The network ----
 
   send(from: NodeId, to: NodeId, message: Plain, forged = false): SentDatagram {
     return this.emitSend(from, to, message, forged);
@@ -148,7 +148,7 @@ export class HandWrittenBankRun extends HandWrittenRun {
     return this.probe(BANK, 'step', { memo, value, receipts, think });
   }
 
-  /** What a deposit of 10 for alice makes of the books. */
+  /** Returns the ledger after a deposit of 10 into alice's account. */
   booksAfterDeposit(memo: string, books = this.books): Books {
     const balance = (books.balances['alice'] ?? 0) + 10;
     return enter({ ...books, balances: { ...books.balances, alice: balance } }, 'deposit', memo);
@@ -159,7 +159,7 @@ export class HandWrittenBankRun extends HandWrittenRun {
     return this.save(BANK, { books: books as unknown as Plain });
   }
 
-  /** Executes a deposit as a right server does, and returns the value to answer with. */
+  /** Executes and saves a deposit like a correct server, and returns the value for the reply. */
   executeDeposit(memo: string, think = 0): Plain {
     const next = this.booksAfterDeposit(memo);
     const value = { receipt: next.receipts, balance: next.balances['alice'] ?? 0 };
@@ -167,7 +167,7 @@ export class HandWrittenBankRun extends HandWrittenRun {
     return value;
   }
 
-  /** A whole call of a right client and a right server, all but the settling. */
+  /** Records a request, its execution and its reply. The call doesn't return yet. */
   answerCall(memo: string): Plain {
     this.deliver(this.request(memo));
     const value = this.executeDeposit(memo);

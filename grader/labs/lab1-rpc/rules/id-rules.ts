@@ -1,4 +1,4 @@
-/** Messages are well-formed, and request IDs identify calls. */
+/** Checks that messages are well-formed and that request IDs identify calls. */
 import type { EventOf } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
 import { citeRequest, describeCall, type Request } from './calls.ts';
@@ -20,7 +20,7 @@ function watch(context: Context): RunWatcher {
       const ofCall = firstOfCall.get(request.memo);
       if (!ofCall) firstOfCall.set(request.memo, request);
       else if (ofCall.id !== request.id) reportChangedId(ofCall, request, context);
-      // An id may be agreed with one server, in a handshake: another server may agree on the same.
+      // IDs need to be unique only per server, because each server may assign them in a handshake.
       const key = `${request.to} ${request.id}`;
       const ofId = firstOfId.get(key);
       if (!ofId) firstOfId.set(key, request);
@@ -39,7 +39,7 @@ function checkWireFormat(event: EventOf<'send'>, { report }: Context): void {
   report('wire-format', node, text, [cite(event, `sends the message to ${to}`)]);
 }
 
-/** Names the restart only if both requests come from the same node. */
+/** Mentions a restart if the same node sent both requests and restarted between them. */
 const livesText = (first: Request, request: Request): string =>
   first.node !== request.node || first.life === request.life ? '' : ', before and after a restart';
 

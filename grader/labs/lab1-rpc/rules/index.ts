@@ -1,4 +1,4 @@
-/** The rule book of Lab 1. */
+/** Lab 1's rules and the monitor that checks them. */
 import type { MonitorFactory, RuleBook } from '../../../kit/monitor.ts';
 import { booksRules } from './books-rules.ts';
 import { clientRules } from './client-rules.ts';
@@ -28,7 +28,7 @@ const groups = [
   middlemanRules,
 ];
 
-/** One monitor: the rules share what they remember, and each event is read once. */
+/** A single monitor runs all the rules, so they share state and each event is processed once. */
 const lab1Monitor: MonitorFactory = {
   rules: groups.flatMap(({ rules }): readonly string[] => rules),
   create: (context) => new RunFacts(context, groups),

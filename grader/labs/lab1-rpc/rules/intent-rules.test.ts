@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { okOutcome, HandWrittenBankRun } from './hand-written-run.ts';
 
-/** Asks for m1 twice a second, until then. */
+/** Sends a request for m1 every 500 ms until the given time. */
 const trying = (run: HandWrittenBankRun, until: number): HandWrittenBankRun => {
   for (let at = run.now + 500; at <= until; at += 500) run.at(at).request('m1');
   return run.at(until);

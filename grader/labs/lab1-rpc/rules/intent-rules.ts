@@ -1,4 +1,4 @@
-/** An intent is a promise to the user, and outlives whoever gave it. */
+/** Checks that a durable client saves each intent, carries it out, and remembers its outcome. */
 import type { EventOf, Millis } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
 import {
@@ -29,8 +29,7 @@ const RULES = [
 type Context = RuleContext<typeof RULES>;
 
 /**
- * What stands on the node's own disk is told without asking anybody; a busy disk may take a
- * while.
+ * The time limit for repeating a saved outcome. No messages are needed, but the disk may be busy.
  */
 const MAX_LOCAL_ANSWER_MS: Millis = 1_000;
 
@@ -49,8 +48,8 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 
 class IntentRules extends RulesWithFacts<Context, RunFacts> {
   /**
-   * What a memory says is the client's own affair; that it was saved after the intent came is
-   * not.
+   * The student defines the format of the `memory` cell, so this checks only that the cell was
+   * saved between `intend` and the first request.
    */
   checkSavedFirst(request: Request): void {
     const { call, node } = request;
@@ -153,7 +152,7 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
     return this.facts.world.node(call.node).outcomeQueries.has(asked) && !call.intent?.forgotten;
   }
 
-  /** A client repeats an outcome even if it cannot reach the server. */
+  /** A client must be able to report an outcome again, even if it can't reach the server. */
   #expectSameOutcome(asked: OutcomeQuery): void {
     const { call, event } = asked;
     const node = this.facts.world.node(call.node);
@@ -188,7 +187,7 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
   }
 }
 
-/** If all faults have ended, a client has asked again by then, and has received its reply. */
+/** Enough time for a client to retry and receive the reply, once all faults have ended. */
 const MAX_ANSWER_TIME = MAX_SILENCE + 50;
 
 /** A node that was blocked for longer than this gets another second. */

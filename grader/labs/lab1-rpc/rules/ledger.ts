@@ -1,6 +1,5 @@
 /**
- * What one server's disk says of its books, and what it should say after the calls that it
- * entered.
+ * Tracks the ledger on one server's disk, and replays its entries to compute the expected state.
  */
 import type { EventOf, Millis, NodeId, Plain } from '#harness';
 import type { Books, Entry, Payment, PutReply } from '../../../../labs/lab1-rpc/types.ts';
@@ -10,50 +9,49 @@ import { ROUNDING_ERROR } from './rounding-error.ts';
 import { PAGE_ENTRIES } from './wire.ts';
 import { findOwn, isDeepEqual, isFields, toText } from '../../../kit/values.ts';
 
-/** The end of a save that reached the disk. */
+/** A save that reached the disk, even if a crash interrupted it. */
 export type SaveEvent = EventOf<'durable' | 'torn'>;
 
 /** An entry on disk, with the save that wrote it. */
 export type LedgerEntry = Entry & {
   readonly event: SaveEvent;
-  /** What the call returns by the bank's own rules; undefined where nobody can say. */
+  /** The call's expected result, or undefined if the entry matches no call. */
   readonly value?: Plain;
-  /** The payment had been paid by an older entry. */
+  /** If this payment ID was already paid, the receipt of the entry that paid it. */
   readonly paidBefore?: number;
 };
 
-/** A run of the bank's step: it has been computed, and nothing is said of any save. */
+/** One execution of a call in the bank's memory. Its result may never be saved. */
 export type ExecutedStep = {
   readonly event: EventOf<'probe'>;
   readonly life: number;
   readonly value: Plain;
   readonly receipts: number;
-  /** When `begin` was called for it, if nothing has delayed the bank since. */
+  /** When `begin` was called, assuming that the bank wasn't delayed after that. */
   readonly begunAt: Millis;
 };
 
-/** One save of the books, durable. */
+/** A durable save of the ledger, and what it changed. */
 export type SavedBooks = {
   readonly event: SaveEvent;
   readonly server: BankLedger;
   readonly before: Books | undefined;
   readonly after: Books | undefined;
   readonly newEntries: readonly LedgerEntry[];
-  /** How the books failed to grow. */
+  /** Set if the new ledger doesn't extend the previous one. */
   readonly growthError?: string;
-  /** Where balances or owners are not what the fresh entries make of them. */
+  /** Set if the saved balances or owners don't match the ledger's entries. */
   readonly balanceError?: string;
 };
 
 export class BankLedger {
   readonly node: NodeId;
   books: Books | undefined;
-  /** By receipt, from 1; a page that was too short to show an entry leaves a hole. */
+  /** Indexed by receipt - 1. An entry that never appeared in a saved `lastPage` leaves a gap. */
   readonly entries: (LedgerEntry | undefined)[] = [];
   readonly byMemo = new Map<string, LedgerEntry[]>();
   readonly steps = new Map<string, ExecutedStep[]>();
   readonly paid = new Map<string, Payment & { readonly receipt: number }>();
-  /** The sum of what was deposited. */
   depositTotal = 0;
   readonly #balances = new Map<string, number>();
   readonly #owners = new Map<string, string>();
@@ -74,13 +72,16 @@ export class BankLedger {
     else this.steps.set(memo, [step]);
   }
 
-  /** The steps whose outcome an entry is: a step may have run before, in a life that lost it. */
+  /** The executions that could have produced an entry, excluding any that a crash discarded. */
   stepsOf({ memo, receipt, event: { life } }: LedgerEntry): readonly ExecutedStep[] {
     const steps = this.steps.get(memo) ?? [];
     return steps.filter((step) => step.receipts === receipt && step.life === life);
   }
 
-  /** The requests that can have led to an entry: only one, if the bank began as it arrived. */
+  /**
+   * Finds the requests that could have caused an entry: those that arrived just as its execution
+   * began or, if there are none, all earlier ones.
+   */
   findCauses<T extends { readonly at: Millis }>(entry: LedgerEntry, arrivals: readonly T[]): T[] {
     const { begunAt = entry.event.at } = this.stepsOf(entry).at(-1) ?? {};
     const earlier = arrivals.filter(({ at }) => at < begunAt + ROUNDING_ERROR);
@@ -104,7 +105,7 @@ export class BankLedger {
     return { ...saved, ...(growthError && { growthError }), ...(balanceError && { balanceError }) };
   }
 
-  /** Why these books do not continue the ones before. Returns undefined if they do. */
+  /** Explains why this ledger doesn't extend the previous one, or returns undefined if it does. */
   #findGrowthError({ receipts, lastPage }: Books): string | undefined {
     const known = this.entries.length;
     if (receipts < known) return `It had ${known} entries, and now has ${receipts}.`;
@@ -117,7 +118,7 @@ export class BankLedger {
     for (let i = 0; i < lastPage.length; i++) {
       const receipt = first + i;
       const entry = lastPage[i];
-      // What was on the page before is still the same object: nothing of it needs to be read.
+      // Fast path: skip an entry that is the same object as in the previous save.
       if (!entry || entry === page[turned + receipt]) continue;
       if (entry.receipt !== receipt) return `Entry ${receipt} has receipt ${entry.receipt}.`;
       const old = this.entries[receipt - 1];
@@ -131,7 +132,7 @@ export class BankLedger {
     return undefined;
   }
 
-  /** Drops what the books no longer show, so that the next save is judged by itself. */
+  /** Drops the entries that an invalid save may have replaced, so later saves aren't blamed. */
   #forget(after: Books | undefined): void {
     const kept = after ? Math.max(0, after.receipts - after.lastPage.length) : 0;
     for (const entry of this.entries.splice(kept)) {
@@ -160,7 +161,7 @@ export class BankLedger {
     });
   }
 
-  /** The bank, once more: what the call that was asked for does to the books that were there. */
+  /** Applies an entry to our own model of the bank, using the call's original arguments. */
   #execute({ receipt, method, memo }: Entry): { value?: Plain; paidBefore?: number } {
     const call = this.callOf(memo);
     if (!call || call.method !== method || !isFields(call.args)) return {};
@@ -233,7 +234,7 @@ export class BankLedger {
     return undefined;
   }
 
-  /** After a save that is wrong, the next is judged from what the disk now says. */
+  /** After an incorrect save, resets the model to the saved state so later saves aren't blamed. */
   #adoptBalances({ balances, owners }: Books, wrong: boolean): void {
     if (!wrong) return;
     this.#balances.clear();
@@ -244,8 +245,8 @@ export class BankLedger {
 }
 
 /**
- * The arguments of all methods that make an entry. They are the application's, and so of the
- * right form.
+ * The combined arguments of all methods that add an entry. They come from the scenario, so they
+ * need no validation.
  */
 type Fields = {
   account: string;
@@ -256,7 +257,7 @@ type Fields = {
   amount: number;
 };
 
-/** Rules put these values into sentences, and compute with them. */
+/** Ledger fields must be primitives, because the rules print them and do arithmetic on them. */
 const isScalar = (value: unknown): boolean => typeof value !== 'object' || value === null;
 const isFlat = (value: unknown): boolean => isFields(value) && Object.values(value).every(isScalar);
 
@@ -276,7 +277,7 @@ function isBooks(cell: Plain): cell is Books {
 export const sumBalances = (books: Books | undefined): number =>
   Object.values(books?.balances ?? {}).reduce((sum, balance) => sum + balance, 0);
 
-/** A payment that the books no longer hold as it was paid. */
+/** Returns the ID of a completed payment that this save changed or removed, if any. */
 export function findChangedPayment({ server, before, after }: SavedBooks): string | undefined {
   if (!after || before?.payments === after.payments) return undefined;
   for (const [id, { from, to, amount, receipt }] of server.paid) {

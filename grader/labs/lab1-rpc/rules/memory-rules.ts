@@ -1,5 +1,6 @@
 /**
- * How much may be remembered. Asked for by scenarios that keep to what makes forgetting possible.
+ * Limits the size of the `memory` cell. These rules are opt-in, because they apply only if the
+ * scenario's workload lets a program discard old results.
  */
 import { pack, type Millis, type NodeId, type Plain } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
@@ -18,7 +19,7 @@ type Context = RuleContext<typeof RULES>;
 const KIB = 1024;
 const SERVER_BASE_BYTES = 64 * KIB;
 const CLIENT_BASE_BYTES = 2 * KIB;
-/** What a kept result needs beside its value: its call's id, and a few words of structure. */
+/** The overhead allowed for each stored result: its call ID and a few field names. */
 const BYTES_PER_RESULT = MAX_ID + 32;
 
 const bytesOf = (value: Plain): number => pack(value, 'value').bytes;
@@ -29,7 +30,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher[] {
   return [watchServerMemory(context, facts), watchClientMemory(context, facts)];
 }
 
-/** The server's memory, against the largest value that each client was given. */
+/** Checks the server's memory against a limit based on each client's largest result. */
 function watchServerMemory(context: Context, facts: RunFacts): RunWatcher {
   if (!isChecked(context, 'bounds-server-memory')) return {};
   const largest = new Map<NodeId, Map<string, number>>();
@@ -71,7 +72,7 @@ function watchServerMemory(context: Context, facts: RunFacts): RunWatcher {
   };
 }
 
-/** A client whose `extra` has not changed for many calls no longer says which calls have ended. */
+/** Detects a client whose `extra` has stopped changing, and so acknowledges no more calls. */
 function findStuckClient(calls: readonly Call[]) {
   const latest = calls.findLast(({ first }) => first?.extra !== undefined);
   const extra = latest?.first?.extra;
@@ -87,8 +88,8 @@ function findStuckClient(calls: readonly Call[]) {
 }
 
 /**
- * The client's memory, a while after the last intent was forgotten: the server may have to be
- * told first.
+ * Checks the client's memory a few seconds after its latest `forget`. The delay gives the client
+ * time to notify the server first.
  */
 function watchClientMemory(context: Context, { deadlines }: RunFacts): RunWatcher {
   const sizes = new Map<NodeId, number>();

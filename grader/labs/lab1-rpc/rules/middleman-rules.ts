@@ -1,4 +1,4 @@
-/** The challenge: somebody in the middle, and what calls may cost. */
+/** The rules for Part E: forged messages have no effect, and calls stay within a message budget. */
 import { pack, type EventOf, type Millis } from '#harness';
 import type { Evidence } from '../../../kit/monitor.ts';
 import type { RuleContext } from './rule-texts.ts';
@@ -55,7 +55,7 @@ function checkForgedReply(call: Call, end: EventOf<'return'>, { report }: Contex
   ]);
 }
 
-/** The reply itself may be true, but answer a request that somebody else has written. */
+/** Catches a call that returned the server's genuine reply to a forged request. */
 function checkAnswerToForgery(
   { forgedRequests, servers }: RunFacts,
   call: Call,
@@ -67,7 +67,7 @@ function checkAnswerToForgery(
   const server = servers.get(call.to);
   const { status, value = null } = isFields(outcome) ? outcome : {};
   if (!forged || !server || status !== 'ok') return;
-  // Only its entry shows what the call should have returned.
+  // Without a ledger entry, we can't tell what the call should have returned.
   if (!server.hasEntry(call.memo) || isExecutionResult(server, call, value)) return;
   const text =
     `${describeCall(call)} returned ${toText(outcome)}, which isn't the result of executing it. ` +
@@ -82,8 +82,8 @@ function checkAnswerToForgery(
 }
 
 /**
- * The trace does not show which message made an entry. It was a forgery if only forgeries asked for
- * it.
+ * The trace doesn't show which request caused an entry. If a forged request arrived, it's blamed
+ * unless a genuine one also arrived and the entry is correct and not a duplicate.
  */
 function checkForgedRequest(
   facts: RunFacts,
@@ -114,7 +114,7 @@ const citeForgeries = (arrivals: readonly EventOf<'deliver'>[], memo: string): E
 
 const PAYLOAD = 'arguments and values';
 
-/** What the calls from one number to another may cost, each and in bytes a message. */
+/** Limits on the average messages per call and bytes per message, for calls `from` to `to`. */
 type CallBudget = {
   readonly from: number;
   readonly to: number;
@@ -122,7 +122,7 @@ type CallBudget = {
   readonly bytes: number;
 };
 
-/** Asked for with a list `few-messages-and-bytes` of grants. */
+/** Enforces the budgets that a scenario lists in its `thrift` option. */
 function watchCallBudget(context: Context): RunWatcher {
   const { thrift } = context.options;
   if (!Array.isArray(thrift)) return {};
@@ -145,10 +145,10 @@ function watchCallBudget(context: Context): RunWatcher {
 class BudgetMeter {
   readonly #budget: CallBudget;
   readonly #calls: Call[] = [];
-  /** How many messages of each kind: requests, replies, notes. */
+  /** The number of messages of each kind: request, reply or note. */
   readonly #kinds = new Map<string, number>();
   #messages = 0;
-  /** Beyond arguments and values. */
+  /** The total size of the messages, excluding arguments and return values. */
   #bytes = 0;
   #node = '';
 
@@ -166,7 +166,7 @@ class BudgetMeter {
     this.#calls.push(call);
   }
 
-  /** Each message counts for the call that was made last. */
+  /** Each message is charged to the most recent call. */
   countMessage(number: number, { message, bytes }: EventOf<'send'>): void {
     if (!this.#isInRange(number)) return;
     const { kind, args, result } = isFields(message) ? message : {};

@@ -2,18 +2,18 @@ import type { Millis } from '#harness';
 import { NodeFacts } from '../../../kit/facts.ts';
 import type { Call, OutcomeQuery, ReceivedReply } from './calls.ts';
 
-/** What the rules remember of a client's node, or of a server's. */
+/** The state that the rules track for each client or server node. */
 export class NodeState extends NodeFacts {
-  /** Calls of this life that are not over. */
+  /** The calls made since the last restart that haven't ended. */
   readonly openCalls = new Set<Call>();
   readonly intents = new Map<string, Call>();
   readonly outcomeQueries = new Set<OutcomeQuery>();
-  /** The last replies that came, to say what a wrong outcome was taken from. */
+  /** The most recent replies, so that a report can show where a wrong outcome came from. */
   readonly recentReplies: (ReceivedReply & { readonly calls: readonly Call[] })[] = [];
-  /** How often its memory has become durable. */
+  /** The number of durable saves of the node's `memory` cell. */
   memorySaves = 0;
 
-  /** The calls of a life that has ended are over; its intents are not. */
+  /** A crash ends the node's pending calls, but not its intents. */
   override endLife(at: Millis): void {
     super.endLife(at);
     for (const call of this.openCalls) if (!call.intent) call.isOver = true;

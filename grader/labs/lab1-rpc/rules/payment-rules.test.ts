@@ -5,7 +5,7 @@ import { HandWrittenBankRun } from './hand-written-run.ts';
 
 const rent = { payment: 'rent', from: 'alice', to: 'bob', amount: 4 };
 
-/** Alice has 10, and so many calls put payments. */
+/** Deposits 10 for alice, then starts a `putPayment` call for each payment: m1, m2, and so on. */
 const puts = (...payments: readonly { readonly [key: string]: Plain }[]): HandWrittenBankRun => {
   const run = new HandWrittenBankRun().call('c1', 'm0');
   run.executeDeposit('m0');
@@ -13,7 +13,7 @@ const puts = (...payments: readonly { readonly [key: string]: Plain }[]): HandWr
   return run;
 };
 
-/** Pays without looking at what was paid before. */
+/** Executes a payment without checking whether it was already paid. */
 const pay = (
   run: HandWrittenBankRun,
   memo: string,
@@ -30,7 +30,7 @@ const pay = (
   return run.saveBooks({ ...next, payments: kept });
 };
 
-/** Moves nothing, and returns this. */
+/** Executes a `putPayment` that returns `value` and moves no money. */
 const say = (run: HandWrittenBankRun, memo: string, value: Plain): HandWrittenBankRun => {
   const next = enter(run.books, 'putPayment', memo);
   return run.runStep(memo, value, next.receipts).saveBooks(next);

@@ -1,4 +1,4 @@
-/** A payment has a name that its user gave; calls have others. */
+/** Checks that `putPayment` is idempotent: calls that share a payment ID move money only once. */
 import type { Plain } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
 import type { RunWatcher } from './run-watcher.ts';
@@ -81,7 +81,7 @@ function checkPutResult(
   ]);
 }
 
-/** Which payment is put, and how it differs from the one that was paid under its id. */
+/** Describes the submitted payment, and how it differs from any earlier one paid under its ID. */
 function explainPut(server: BankLedger, { memo, paidBefore }: LedgerEntry): string {
   const args = callArguments(server, memo);
   const id = formatName(String(args['payment']));
@@ -100,10 +100,7 @@ function explainPut(server: BankLedger, { memo, paidBefore }: LedgerEntry): stri
   return `${memo} resubmits ${id} ${say(args)}; ${id} was paid ${say(paid)}.`;
 }
 
-/**
- * The result of a put: its status, and the other fields if the status alone does not show the
- * mistake.
- */
+/** Formats a `putPayment` result. Shows only the status if that differs from the correct one. */
 function describeAnswer(value: Plain | undefined, right?: Plain): string {
   if (!isFields(value) || typeof value['status'] !== 'string') return toText(value);
   const { status, ...rest } = value;

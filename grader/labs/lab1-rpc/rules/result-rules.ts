@@ -29,7 +29,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 }
 
 class ResultRules extends RulesWithFacts<Context, RunFacts> {
-  /** By server: the newest entry whose call has returned `ok`. */
+  /** For each server: the newest entry whose call has returned `ok`. */
   readonly #acknowledged = new Map<NodeId, LedgerEntry>();
   /** For each read: its server's newest acknowledged entry when the read began. */
   readonly #mustInclude = new Map<Call, LedgerEntry | undefined>();
@@ -69,7 +69,7 @@ class ResultRules extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 
-  /** Other rules check the balances and payments in each save, which leaves the owners. */
+  /** Checks the results of `setOwner`. Other rules cover balances and payments. */
   checkSave({ server, after, newEntries, growthError }: SavedBooks): void {
     if (!after || growthError) return;
     const { node } = server;

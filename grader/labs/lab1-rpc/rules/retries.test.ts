@@ -3,7 +3,7 @@ import { createDice, type Millis } from '#harness';
 import { HandWrittenBankRun } from './hand-written-run.ts';
 
 describe('backs-off in a long silence', () => {
-  /** Twenty calls that nobody answers for a minute. */
+  /** Whether twenty calls violate `backs-off` if they retry with these pauses for a minute. */
   function breaksRule(pause: (attempt: number) => Millis): boolean {
     const run = new HandWrittenBankRun({ silenceUntil: 9000 });
     const tries: { at: Millis; memo: string }[] = [];

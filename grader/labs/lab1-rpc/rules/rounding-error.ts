@@ -1,4 +1,4 @@
 import type { Millis } from '#harness';
 
-/** A timer may wake a rounding error too early, so what is nearly over is over. */
+/** Floating-point error can make a timer fire early, so a smaller difference counts as zero. */
 export const ROUNDING_ERROR: Millis = 0.01;

@@ -1,4 +1,4 @@
-/** The rules of Lab 1, in the order in which one event's violations are reported: causes first. */
+/** Lab 1's rules. Violations at the same event are reported in this order, causes first. */
 import type { MonitorContext, Rule } from '../../../kit/monitor.ts';
 
 const RPC = '04-messages-and-rpc';

@@ -1,7 +1,4 @@
-/**
- * Reads the events of a run, keeps what the rules must remember, and tells it in the words of the
- * lab.
- */
+/** Tracks the state that the rules share, and turns trace events into `RunWatcher` callbacks. */
 import {
   pack,
   type EventOf,
@@ -23,25 +20,22 @@ import { BankLedger, type SaveEvent } from './ledger.ts';
 import { NodeState } from './node-state.ts';
 import { readMemo } from './wire.ts';
 
-/** What one node said to another: its ids, and what its datagrams held. */
+/** The request IDs and message hashes that one node has sent to another. */
 type SentMessages = { readonly ids: Map<string, Call[]>; readonly hashes: Set<number> };
 
-/** So many replies are remembered, to say where a wrong outcome came from. */
+/** How many replies to keep per node, for showing where a wrong outcome came from. */
 const MAX_RECENT_REPLIES = 32;
 
 export class RunFacts {
   readonly world = new WorldFacts((id) => new NodeState(id));
   readonly deadlines: DeadlineChecks;
   readonly servers = new Map<NodeId, BankLedger>();
-  /**
-   * By server and memo: requests of which a true copy came, and requests that their sender did
-   * not write.
-   */
+  /** The genuine and forged requests that have been delivered, keyed by server and memo. */
   readonly genuineRequests = new Set<string>();
   readonly forgedRequests = new Map<string, EventOf<'deliver'>[]>();
   readonly #watchers: Watchers<RunWatcher>;
   readonly #lines = new Map<string, SentMessages>();
-  /** Datagrams that were altered on the way, or sent by nobody. */
+  /** The datagrams that the scenario tampered with or injected. */
   readonly #alteredDatagrams = new Set<MessageId>();
   readonly #application: ApplicationCalls;
 
@@ -52,7 +46,7 @@ export class RunFacts {
     this.#application = new ApplicationCalls(this.world, this.#watchers);
   }
 
-  /** By memo: what applications asked for. */
+  /** Every call and intent, keyed by memo. */
   get calls(): ReadonlyMap<string, Call> {
     return this.#application.calls;
   }
@@ -102,7 +96,7 @@ export class RunFacts {
     return server;
   }
 
-  // ---- The wire ----
+  // ---- The network ----
 
   #line(from: NodeId, to: NodeId): SentMessages {
     const key = `${from}>${to}`;

@@ -3,7 +3,7 @@ import { enter } from '../../../../labs/lab1-rpc/bank.ts';
 import type { Violation } from '../../../kit/monitor.ts';
 import { okOutcome, HandWrittenBankRun } from './hand-written-run.ts';
 
-/** A call whose request has come to the bank. */
+/** Creates a run with one call, whose request has reached the bank. */
 const asked = (memo = 'm1', id?: string): HandWrittenBankRun => {
   const run = new HandWrittenBankRun().call('c1', memo);
   return run.deliver(run.request(memo, id));

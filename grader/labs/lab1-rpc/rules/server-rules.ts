@@ -1,4 +1,4 @@
-/** What a server may tell, and that it tells in the end. */
+/** Checks that a server's replies are correct, and that every call is eventually answered. */
 import type { EventOf, Millis, Plain } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
 import { citeCall, citeRequest, describeCall, type Call } from './calls.ts';
@@ -82,7 +82,7 @@ function reportUnanswered(call: Call, since: Millis, context: Context): void {
   report(node, `In that time, no request for it reached ${to}.`, sent);
 }
 
-/** A sentence about the requests that the server has left unanswered since a time, if any. */
+/** Describes the requests that the server has ignored since a given time, or returns ''. */
 export function describeIgnored(
   { to, requestArrivals, lastReplySent }: Call,
   since: Millis,
@@ -93,13 +93,13 @@ export function describeIgnored(
   return ` In that time, ${to} received ${requests} for it and didn't reply.`;
 }
 
-/** Nobody reads a reply to a call that has ended, or has had its reply. */
+/** A reply no longer matters once its call has ended or has received an earlier reply. */
 const isAwaited = (call: Call): boolean => !call.isOver && call.receivedReplies.length === 0;
 
 type FirstReply = { readonly event: EventOf<'send'>; readonly value: Plain };
 
 class ServerRules extends Rules<Context> {
-  /** By server and memo: the first ok reply, and the first refusal. */
+  /** The first `ok` reply and the first refusal for each call, keyed by server and memo. */
   readonly #first = new Map<string, FirstReply>();
   readonly #refused = new Map<string, EventOf<'send'>>();
 
@@ -232,7 +232,7 @@ export function isExecutionResult(server: BankLedger, { memo }: Call, value: Pla
   return steps?.some((step) => isDeepEqual(step.value, value)) ?? false;
 }
 
-/** Of many events that may each be the cause, a proof shows the first two and the last. */
+/** Keeps only the first two items and the last, so that a list of possible causes stays short. */
 export const keepEnds = <T>(all: readonly T[]): T[] =>
   all.filter((_, i) => i < 2 || i === all.length - 1);
 

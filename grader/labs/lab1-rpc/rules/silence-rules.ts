@@ -1,4 +1,4 @@
-/** While a call is open, its client does not fall silent. */
+/** Checks that a client keeps sending messages while a call is pending. */
 import type { EventOf, Millis, NodeId } from '#harness';
 import type { RuleContext } from './rule-texts.ts';
 import { citeCall, type Call } from './calls.ts';
@@ -13,23 +13,23 @@ import { TIMER_TOLERANCE, MAX_SILENCE } from './wire.ts';
 const RULES = ['keeps-trying', 'intent-is-kept'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** `awake`: on the node's own time, which stands still while the node is blocked. */
+/** A point in time. `awake` is the node's `awakeTime`, which stops while the node is blocked. */
 type NodeMoment = { readonly at: Millis; readonly awake: Millis };
 
 /**
- * From one node to one server. Whatever is said counts: a note, a handshake, a request of another
- * call.
+ * The traffic from one node to one server. Any message counts as activity, including a note, a
+ * handshake or a request for a different call.
  */
 type ClientConnection = {
   readonly node: NodeId;
   readonly to: NodeId;
   lastSent: (NodeMoment & { readonly event: EventOf<'send'> }) | undefined;
-  /** Open calls, the oldest first, and since when this life has owed something for each. */
+  /** The pending calls, oldest first, each with the time when we began to expect requests. */
   readonly open: Map<Call, NodeMoment>;
   isWatched: boolean;
 };
 
-/** A silence, and the message before it if that was sent while the call was pending. */
+/** A period without messages. `last` is the preceding message, if the call was pending by then. */
 type SilentPeriod = {
   readonly since: Millis;
   readonly last: EventOf<'send'> | undefined;
@@ -46,11 +46,11 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
     onOutcomeReported: (call) => rule.stopExpecting(call),
     onForgotten: (call) => rule.stopExpecting(call),
     onReplyReceived: (call, { isGenuine }) => {
-      // From here on it may know the outcome.
+      // The client may now know the outcome, so it can stop retrying.
       if (call.intent && isGenuine) rule.stopExpecting(call);
     },
     onOutcomeAsked: ({ call }) => {
-      // It must know the outcome, or ask.
+      // If the client doesn't know the outcome, it must ask the server.
       const { reportedOutcome, forgotten, promised } = call.intent ?? {};
       if (!reportedOutcome && !forgotten && promised) rule.expectRequests(call);
     },
@@ -101,8 +101,8 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
   }
 
   /**
-   * A new life goes on with the intents of which no life has had an answer; of others it may know
-   * it.
+   * A restarted client must resume each intent that has never had a reply. For the other intents,
+   * it may have saved the outcome.
    */
   expectAfterStart({ intents }: NodeState): void {
     for (const call of intents.values()) {

@@ -1,4 +1,4 @@
-/** Whether somebody in the middle made a message, or only carried it. */
+/** Distinguishes forged messages from ones that an attacker only relayed or replayed. */
 import { pack, type Plain } from '#harness';
 import { isFields, type Fields } from '../../../kit/values.ts';
 
@@ -12,10 +12,9 @@ const KNOWN_FIELDS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * A message is its sender's own if the sender sent it, byte for byte, to this receiver; when does
- * not
- * matter here. A field that somebody added, where nobody looks for it, makes it no other message.
- * @param hashes of all that the sender sent to this receiver
+ * Whether the sender ever sent exactly this message to this receiver. One added field is ignored if
+ * it's in a place where the receiver wouldn't read it.
+ * @param hashes the hashes of all messages from the sender to this receiver
  */
 export function isSendersOwn(message: Fields, hashes: ReadonlySet<number>): boolean {
   const sent = (one: Plain): boolean => hashes.has(pack(one, 'message').hash);

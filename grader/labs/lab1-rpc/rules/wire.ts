@@ -1,26 +1,24 @@
 /**
- * The wire of Lab 1, given once more: what the grader knows of it does not come from the code
- * that it
- * grades. A test holds this file and `types.ts` together.
+ * The grader's own copy of Lab 1's wire format, so that it doesn't depend on the code being graded.
+ * `wire.test.ts` checks that it agrees with `types.ts`.
  */
 import { isFields, type Fields, type SchemaError } from '../../../kit/values.ts';
 
 export const DEADLINE = 10_000;
 export const MAX_SILENCE = 2_000;
 export const MAX_SPAN = 64;
-/** How many entries the last page of the books holds. */
+/** The maximum number of entries in a ledger's `lastPage`. */
 export const PAGE_ENTRIES = 32;
 export const MAX_ID = 128;
 
-/** Timers wake a moment late, and so does whoever works in whole milliseconds. */
+/** Slack in ms for timers that fire late, and for programs that round to whole milliseconds. */
 export const TIMER_TOLERANCE = 5;
 
 export type Shape = 'request' | 'reply' | 'note';
 
 /**
- * What is wrong with a message, undefined if nothing is. Fields that nobody knows are no fault:
- * formats
- * grow, and a seal must ride somewhere.
+ * Returns a message's first schema error, if any. Unknown fields are allowed, so that a program can
+ * extend the format or attach a seal.
  */
 export function findSchemaError(message: unknown): SchemaError | undefined {
   if (typeof message !== 'object' || message === null)
@@ -58,13 +56,13 @@ const missingValueError = (path: string): SchemaError => ({ path, expected: 'a v
 const requireField = (fields: Fields, name: string): SchemaError | undefined =>
   fields[name] === undefined ? missingValueError(`message.${name}`) : undefined;
 
-/** The application's note on the call, which names it. */
+/** Returns the memo in a call's arguments: the application's unique label for that call. */
 export function readMemo(args: unknown): string | undefined {
   const memo = isFields(args) ? args['memo'] : undefined;
   return typeof memo === 'string' ? memo : undefined;
 }
 
-/** Methods that make an entry in the books; a `balance` only reads them. */
+/** The methods that add a ledger entry. `balance` is read-only. */
 const METHODS_WITH_ENTRY: ReadonlySet<string> = new Set([
   'deposit',
   'transfer',

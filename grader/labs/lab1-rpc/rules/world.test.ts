@@ -8,7 +8,7 @@ import {
 import type { Client, ClientEnv, Outcome } from '../../../../labs/lab1-rpc/types.ts';
 import { lab1Rules } from './index.ts';
 
-/** Asks ten times a second until it is answered, under one id. */
+/** A client that retries every 100 ms with the same ID until it gets a reply. */
 function createClient(env: ClientEnv): Client {
   const open = new Map<string, (outcome: Outcome) => void>();
   env.net.receive((message) => {
@@ -34,7 +34,7 @@ const none = (): never => {
   throw new Error('this story needs no such part');
 };
 
-/** Ten deposits by a client that asks again, of the server that is given: the rules that break. */
+/** Makes ten deposits on the given at-least-once server, and returns the violated rules. */
 async function tell(network: LinkDials): Promise<readonly string[]> {
   const world = new World({ seed: 'naive', network });
   const brokenRules = new Set<string>();

@@ -1,7 +1,7 @@
 import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
 import { OVER_1024, isNthSeed } from '#kit/wide';
 
-/** At least one request leaves every two seconds, so this is time for more than a thousand. */
+/** Long enough for over a thousand requests, since a client must retry at least every 2 s. */
 const LONG_WAIT = 2_100_000;
 
 async function loseThousandRequests(story: BankStory): Promise<void> {

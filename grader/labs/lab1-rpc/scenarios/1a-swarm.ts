@@ -47,7 +47,7 @@ export default defineScenario({
     startTraffic(story, workload);
     const faults = harassCalls(story, workload.busy, { crashing: nodes, surviving: ['bank'] });
     const busy = faults.waitForResults();
-    // The bank offers no such method, and says so whenever it is asked.
+    // The bank has no such method, so it refuses every request for this call.
     const args = { account: 'alice', amount: dice.integer(1, 30) };
     void story.call('c1', 'closeAccount' as 'deposit', args, { within: 2 * BUSY });
     for (let i = 0; i < 6; i++) {

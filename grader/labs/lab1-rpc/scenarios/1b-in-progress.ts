@@ -1,7 +1,10 @@
 import { defineScenario, drawWrite } from '#kit/lab1';
 import { drawDuration, seedNumber } from '#kit/wide';
 
-/** ms that the bank works on the call: a mark that expires must not let a copy in. */
+/**
+ * Processing times in ms for the first two seeds. The long one catches a server whose in-progress
+ * marker expires.
+ */
 const THINK = [300, 150_000];
 
 export default defineScenario({
@@ -24,7 +27,7 @@ export default defineScenario({
     story.on('deliver', ({ node, from, message }) => {
       if (node !== 'bank' || story.memoOf(message, from, node) !== memo) return;
       if (!story.isExecuted(memo)) story.witness('early', ++requests > 1);
-      // The copies come while the bank works on the first, the last of them in its last moment.
+      // Deliver duplicates while the bank processes the call, including in its last millisecond.
       if (requests > 1 || copied) return;
       copied = true;
       for (const after of [dice.between(5, 20), dice.between(50, 200), think - 1]) {
@@ -39,7 +42,7 @@ export default defineScenario({
     story.note('All replies so far were lost, and the client has retried.');
     nemesis.endAllFaults();
     await call;
-    // A copy that was let in ends by then. A new call would take longer than the rules allow.
+    // Let any wrongly accepted duplicate finish. A slow bank can't answer a new call in time.
     await (think > 500 ? story.sleep(think) : story.balance('c1'));
   },
 });

@@ -1,7 +1,7 @@
 import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
 import { OVER_128, isNthSeed } from '#kit/wide';
 
-/** Characters of a name: a datagram has room for three such names. */
+/** The length of a long owner name: about a third of the maximum datagram size. */
 const LONG_NAME = 20_000;
 
 async function loseLongReplies(story: BankStory): Promise<void> {

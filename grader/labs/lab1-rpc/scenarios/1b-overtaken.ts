@@ -1,10 +1,10 @@
 import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
 import { seedNumber } from '#kit/wide';
 
-/** More calls than a server may keep in a window of a fixed size. */
+/** Enough calls to overflow a server's fixed-size window of recent calls. */
 const MANY = 140;
 
-/** Call it after calls: if they stall the client, its later requests still arrive together. */
+/** Use after starting calls. If the client is slow to send them, delivers its requests together. */
 async function gatherRequests(story: BankStory): Promise<void> {
   const isStalled = (): boolean => story.busyFor('c1') > 10;
   if (!(await story.until(isStalled, 10))) return;
@@ -16,7 +16,7 @@ async function gatherRequests(story: BankStory): Promise<void> {
   held.release();
 }
 
-/** One call is not executed and one is not answered, while their client makes many others. */
+/** Drops one call's requests and another's replies, while their client makes many newer calls. */
 async function overtakeOften(story: BankStory): Promise<void> {
   story.note(`Two calls stay pending while ${MANY} later ones are made.`);
   const [unheard, unanswered] = [story.nextMemo(), story.nextMemo()];

@@ -11,18 +11,18 @@ import {
   type BankStory,
 } from '#kit/lab1';
 
-/** Fields ride along that neither side has ever seen: formats grow. */
+/** Adds an unknown field to `extra`, as a newer version of the protocol might. */
 function withMoreInExtra(message: Plain): Plain | undefined {
   const { extra } = message as { readonly extra?: Plain };
   if (typeof extra !== 'object' || extra === null || Array.isArray(extra)) return undefined;
   return { ...(message as object), extra: { ...extra, 'x-route': ['north', 7] } };
 }
 
-/** Messages that neither side has made: other programs are on this network too. */
+/** Messages that other programs on the same network might send. */
 const STRANGE: readonly Plain[] = [
   { kind: 'request', id: '?', method: 'closeAccount', args: null },
   { kind: 'request', id: '', method: '', args: {}, extra: null },
-  // What a table finds under this id may be what every object inherits.
+  // Looking up this ID in a plain object finds an inherited property.
   { kind: 'request', id: 'constructor', method: 'balance', args: { memo: '?', account: 'alice' } },
   { kind: 'note', extra: null },
   { kind: 'note', extra: ['?'] },
@@ -81,7 +81,7 @@ export default defineScenario({
       open: 16,
       gap: dice.between(500, 3000),
       calls: 36,
-      // A call that ends unknown, and was perhaps never executed, must not bar those after it.
+      // A call that times out, perhaps without being executed, must not block later calls.
       within: () => (dice.chance(0.2) ? dice.between(50, 500) : 10_000),
     });
     startTraffic(story, workload);

@@ -2,15 +2,15 @@ import type { Millis, NodeId } from '#harness';
 import { isLongRun, defineScenario, type BankStory } from '#kit/lab1';
 
 const NODES = ['c1', 'c2', 'c3', 'c4'];
-/** In each round: calls of a client that are answered while one of its calls stays open. */
+/** For each round: how many calls each client completes while one of its calls stays pending. */
 const LONG = [64, 14];
 const SHORT = [16, 4];
 const LENGTH = 1800;
 
-/** So long after a call has ended, a slow server may still reply. */
+/** A slow server may still reply this long after a call has ended. */
 const LAST_REPLY: Millis = 4000;
 
-/** The owner before is returned, and has a long name: how long it was. */
+/** Sets a long owner name, and returns the length of the previous name (0 if the call fails). */
 async function setOwner(
   story: BankStory,
   node: NodeId,

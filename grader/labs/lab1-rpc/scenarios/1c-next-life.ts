@@ -42,7 +42,7 @@ export default defineScenario({
     story.addBank({ think });
     story.addClients(['c1', 'c2']);
     await story.deposit('c1', amount);
-    // One client has settled more calls than the other will make.
+    // c2 completes more calls than c1 will, to catch a server with one watermark for all clients.
     for (let left = 7; left > 0; left--) await story.deposit('c2', 1);
     const lag = await measureLag(story, think);
 

@@ -9,12 +9,12 @@ import {
   splitTexts,
 } from '#kit/wide';
 
-/** Pays under every awkward id, and puts each again when the last page of the books has lost it. */
+/** Submits payments with edge-case IDs, then reuses each ID once it has left `lastPage`. */
 async function payUnderAllNames(story: BankStory): Promise<void> {
   story.note('Payments with unusual IDs are submitted, and later resubmitted.');
   const { dice } = story;
   const payments = drawNames(dice, AWKWARD_KEYS.length - 1).map((payment, i) => {
-    // If the fields are joined, the two accounts read the same with the separator moved.
+    // Moving the separator from one account to the other fools a server that joins the fields.
     const separator = ['', ' ', ',', ':', '|', '-', '/'][i % 7];
     const first = { payment, from: 'a', to: `b${separator}c`, amount: i % 3 };
     const changes = [
@@ -79,7 +79,7 @@ export default defineScenario({
       story.world.declareCalm();
       await story.sleep(dice.between(0, 100));
     };
-    // What is paid is paid, though the account may not cover it a second time.
+    // A repeated payment must return `paid` even if the account couldn't cover it again.
     await story.deposit('c1', dice.pick([amount, 100]));
     await story.deposit('c2', 100, { account: 'carol' });
 
@@ -99,7 +99,7 @@ export default defineScenario({
     }
 
     story.note('A payment is declined for insufficient funds, and repeated after a deposit.');
-    // Names that every object has are names too.
+    // Property names that every object inherits are valid payment IDs and account names.
     const [payment = '', from = ''] = dice.shuffled(['constructor', 'toString', 'valueOf']);
     const bill = { payment, from, to: 'bob', amount: dice.integer(20, 40) };
     await put('c2', bill);

@@ -44,7 +44,7 @@ export default defineScenario({
     for (let i = 0; i < 4; i++) crashWhenBusy(story, 'bank');
     const drawCall = createCallDrawer(story, { payments: true });
     const traffic = { nodes, clients: 2, open: 6, gap: 500, calls: 24, drawCall };
-    // Slow starts must not use up the time of every call before the calm.
+    // If nodes restart slowly, use a longer timeout so that some calls outlast the faults.
     const patience = story.startsSlowly && { within: () => 120_000 };
     const workload = widenWorkload(story, { ...traffic, ...patience, busy: BUSY });
     startTraffic(story, workload);

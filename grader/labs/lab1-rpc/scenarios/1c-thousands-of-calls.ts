@@ -1,6 +1,6 @@
 import { defineScenario } from '#kit/lab1';
 
-/** Enough that an id for each deposit, or a result for each read, is more than may be kept. */
+/** Enough calls that storing every deposit's ID or every read's result exceeds the limit. */
 const CALLS = 5600;
 const TOGETHER = 8;
 
@@ -22,7 +22,7 @@ export default defineScenario({
     story.nemesis.crashAtEndOfSave('bank', 50, () => story.isExecuted(memo));
     await story.call('c1', 'deposit', { memo, account: 'alice', amount: 1 });
     story.world.declareCalm();
-    // A read makes no entry, but a server may remember it, too.
+    // Reads add no ledger entry, but a server may still store their results.
     const makeCall = (i: number) => (i < 2 ? story.balance('c1') : story.deposit('c1', 1));
     for (let made = 0; made < CALLS; made += TOGETHER)
       await Promise.all(Array.from({ length: TOGETHER }, (_, i) => makeCall(i)));

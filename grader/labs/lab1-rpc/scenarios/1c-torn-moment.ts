@@ -8,7 +8,7 @@ const INSTANTS = [
   'after sending a lost reply to',
 ] as const;
 
-/** Has the bank crash at an instant of what it does next. */
+/** Schedules a crash of the bank at the given point in its next call. */
 function crashAt(
   instant: (typeof INSTANTS)[number],
   think: Millis,

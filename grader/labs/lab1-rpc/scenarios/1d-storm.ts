@@ -17,20 +17,20 @@ import { drawDuration, seedNumber } from '#kit/wide';
 const BUSY = 4000;
 const NODES = ['c1', 'c2'];
 
-/** What a user wants of a node, and how far it has come. */
+/** An intent that the scenario will submit, and its progress so far. */
 type Wish = DrawnCall & {
   readonly node: NodeId;
   readonly to: NodeId;
   readonly name: string;
   readonly memo: string;
-  /** The nodes that crashed after they accepted it, before they returned its outcome. */
+  /** The nodes that crashed after this intent was accepted and before its outcome was returned. */
   readonly crashed: Set<NodeId>;
   promised?: true;
   hasOutcome?: true;
   forgotten?: true;
 };
 
-/** In one life of a node: has it promised, waits for its outcome, and forgets it perhaps. */
+/** Submits an intent, usually waits for its outcome, and sometimes forgets it. Stops on a crash. */
 async function pursue(story: BankStory, wish: Wish): Promise<void> {
   const { dice, world } = story;
   const { node, to, name, memo, method, args } = wish;
@@ -41,12 +41,12 @@ async function pursue(story: BankStory, wish: Wish): Promise<void> {
     return lives() === life;
   };
   if (!wish.promised && !(await isAfter(dice.between(0, BUSY / 2)))) return;
-  // An application may ask again for what was promised, in the same life or in a later one.
+  // An application may resubmit an accepted intent, with or without a restart in between.
   if (!wish.promised || dice.chance(0.2))
     await story.intend(node, name, method, { memo, ...args }, to);
   wish.promised = true;
   if (dice.chance(0.3) && !(await isAfter(drawDuration(dice, 1, BUSY / 2)))) return;
-  // A refusal that nobody waits for leaves no trace by which a rule could know of it.
+  // Always wait for a refused intent. It adds no ledger entry, so the rules need its outcome.
   if (!isOffered(method) || dice.chance(0.9)) {
     await story.outcome(node, name);
     wish.hasOutcome = true;
@@ -56,7 +56,7 @@ async function pursue(story: BankStory, wish: Wish): Promise<void> {
   await story.forget(node, name);
 }
 
-/** Twelve wishes of two nodes; or of one node, as many as it may have open. */
+/** Plans 12 intents across two nodes or, on some seeds, the maximum of 16 on one node. */
 function drawWishes(story: BankStory): Wish[] {
   const isCrowded = seedNumber(story) % 4 === 2;
   const drawCall = createCallDrawer(story);

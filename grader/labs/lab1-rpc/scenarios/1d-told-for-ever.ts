@@ -1,10 +1,10 @@
 import { isLongRun, defineScenario, type BankStory } from '#kit/lab1';
 
-/** Batches of intents with crashes between them, then of those with long results, in one life. */
+/** The number of batches with short results and crashes, then with long results and no crashes. */
 const SHORT = 6;
 const LONG = 55;
 const TOGETHER = 2;
-/** Characters of a long owner's name, which the next `setOwner` returns. */
+/** The length of a long owner name, which the next `setOwner` returns. */
 const LENGTH = 5000;
 
 const intend = (story: BankStory, memo: string, owner = 'alice'): Promise<void> =>
@@ -16,7 +16,7 @@ async function crashClient(story: BankStory): Promise<void> {
   await story.sleep(down + 1);
 }
 
-/** What is told must be on the disk by then: the client crashes as it tells, or just after. */
+/** Crashes the client `after` ms after it reports an outcome, which must already be on disk. */
 async function intendTwice(story: BankStory, memo: string, after: number): Promise<void> {
   const refused = story.nextMemo();
   const args = { memo: refused, account: 'joint', amount: 1 };
@@ -25,7 +25,7 @@ async function intendTwice(story: BankStory, memo: string, after: number): Promi
   await story.outcome('c1', refused);
   let hasReturned = false;
   story.on('return', ({ method }) => void (hasReturned ||= method === 'outcome'));
-  // A client that is slow to take a question must have taken it before the answer comes.
+  // If the client is slow, delay the bank so that `outcome` is called before the reply arrives.
   const asking = story.now() - askedAt;
   if (asking > 25) story.nemesis.crash('bank', { for: 2 * asking });
   await intend(story, memo);
@@ -54,7 +54,7 @@ async function nextAtOnce(story: BankStory, answered: string, next: string): Pro
   await intend(story, answered);
   await story.until(() => isAsked);
   story.witness('between', hasArrived);
-  // The client stays down until then, or its next life would overtake a slow bank.
+  // Keep the client down until `next` is executed, or its retries could overtake a slow bank.
   story.nemesis.crash('c1');
   await story.until(() => story.isExecuted(next), 4000);
   await story.sleep(story.dice.between(30, 300));
@@ -63,10 +63,10 @@ async function nextAtOnce(story: BankStory, answered: string, next: string): Pro
   await Promise.all([answered, next].map((memo) => story.outcome('c1', memo)));
 }
 
-/** An intent whose outcome nobody wants is a promise still, whatever crashes before it is made. */
+/** Forgets two intents before they are executed. They must still be carried out despite crashes. */
 async function forgottenFirst(story: BankStory, memo: string, length = 0): Promise<void> {
   const lost = story.nemesis.drop({ from: 'c1' });
-  // The second returns the name that the first sets: if that is long and stays, it shows.
+  // The second call returns the name that the first sets, so a long name exposes a leaked result.
   const memos = [memo, story.nextMemo()];
   for (const one of memos) await intend(story, one, one.padEnd(length, ' of the house'));
   await story.sleep(story.dice.between(0, 100));
@@ -77,7 +77,7 @@ async function forgottenFirst(story: BankStory, memo: string, length = 0): Promi
   lost.lift();
   story.nemesis.endAllFaults();
   await story.until(() => memos.every((one) => story.isExecuted(one)), 8000);
-  // Longer than the answer takes: what the client has done with it must be on the disk by then.
+  // Give the client time to receive the reply and save its state.
   await story.sleep(story.dice.between(20, 100));
   await crashClient(story);
   story.world.declareCalm();
@@ -86,7 +86,7 @@ async function forgottenFirst(story: BankStory, memo: string, length = 0): Promi
 
 type Batch = { readonly late?: number; readonly length?: number };
 
-/** Some are made, told and forgotten; a crash may come before the first so many are forgotten. */
+/** Completes and forgets a batch of intents. The first `late` are forgotten only after a crash. */
 async function batch(story: BankStory, { late = 0, length = 0 }: Batch): Promise<void> {
   const memos = Array.from({ length: TOGETHER }, () => story.nextMemo());
   const forget = async (some: readonly string[]): Promise<void> => {

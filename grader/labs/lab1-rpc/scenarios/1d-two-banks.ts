@@ -29,7 +29,7 @@ export default defineScenario({
     story.note(`${gone} is down. A client accepts intents for both banks, then crashes.`);
     const down = nemesis.crash(gone);
     const lost = nemesis.drop({ from: 'c1' });
-    // Names that every object has are names too.
+    // Property names that every object inherits are valid intent names.
     const names = dice.shuffled(['constructor', 'toString', 'valueOf', 'rent']);
     const first = dice.integer(0, 1);
     const intents = names.map((name, i) => {
@@ -54,7 +54,7 @@ export default defineScenario({
     const executed = () => reached.every(({ memo }) => story.isExecuted(memo, there));
     story.witness('down', await story.until(executed, 8000));
     await Promise.all(reached.map(({ name }) => story.outcome('c1', name)));
-    // After a long outage, a client that has given up or backed off without limit stalls.
+    // A long outage catches a client that gives up, or whose backoff has no upper limit.
     await story.sleep(isLongRun(story) ? dice.between(30_000, 60_000) : dice.between(0, 3000));
     down.end();
     nemesis.endAllFaults();

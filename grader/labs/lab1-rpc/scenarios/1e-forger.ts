@@ -5,10 +5,10 @@ import { isNthSeed } from '#kit/wide';
 const NODES = ['c1', 'c2'];
 const ACCOUNTS = ['alice', 'bob'];
 
-/** Sends two or three altered copies of whatever passes, most of them ahead of the true one. */
+/** Sends up to three altered copies of every message, most of them ahead of the original. */
 function forgeCopies(story: BankStory): { stop(): void } {
   const { nemesis, dice } = story;
-  /** What has passed between the bank and each client, in either direction. */
+  /** The messages sent so far between the bank and each client, in either direction. */
   const passed = new Map<NodeId, Plain[]>();
   const trueOnes = new Map<MessageId, MessageId>();
   const delivered = new Set<MessageId>();
@@ -26,9 +26,9 @@ function forgeCopies(story: BankStory): { stop(): void } {
     copying = id;
     for (let copies = dice.integer(2, 3); copies > 0; copies--) {
       const other = alterMessage(message, dice, earlier);
-      // No line is so fast as somebody in the middle.
+      // Most copies take under 0.4 ms, which is faster than any genuine message.
       const after = dice.chance(0.8) ? dice.between(0.05, 0.4) : dice.between(1, 2000);
-      // Some in the name of a stranger, who shares no secret with anybody.
+      // Some copies claim to come from an unknown node, which has no key.
       const from = dice.chance(0.1) ? 'mallory' : node;
       if (other !== undefined) nemesis.forge(from, to, other, after);
     }
@@ -42,7 +42,7 @@ function forgeCopies(story: BankStory): { stop(): void } {
   return { stop: () => void (isStopped = true) };
 }
 
-/** Nothing but what makes an entry: a read leaves no effect that could be looked for. */
+/** Makes only writes, because a forged read would leave no ledger entry to detect. */
 async function callAgainAndAgain(story: BankStory, node: NodeId, times: number): Promise<void> {
   const { dice } = story;
   for (; times > 0; times--) {
@@ -73,8 +73,9 @@ export default defineScenario({
   note: '05-exactly-once#middleman',
   cites: 'RFC 2104; Needham & Schroeder 1978',
   shape: 'story',
-  // A forged request may ask for something else under a call's id, and is answered so: what counts
-  // is whether an entry or a call comes to believe it, and that is the rule of this part.
+  // A forged request can reuse a call's ID with different content, and the reply to it would
+  // violate these rules. Here it matters only whether a forgery affects the ledger or a call's
+  // result, which `ignores-forgeries` checks.
   ignoredRules: ['saves-before-replying', 'correct-result', 'same-result'],
   witnesses: {
     first: 'an altered copy was delivered before the original',
@@ -97,7 +98,7 @@ export default defineScenario({
     story.note('From now on, every original message arrives, along with forged copies.');
     nemesis.endAllFaults();
     await Promise.all(users);
-    // A copy with the true name could be executed first, and hide the altered one.
+    // A copy with the original owner name could be executed first and mask the altered request.
     copies.stop();
     if (isNthSeed(story, 2)) await alterLongMessage(story);
   },

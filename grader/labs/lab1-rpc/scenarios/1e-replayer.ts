@@ -2,7 +2,7 @@ import type { NodeId, Plain } from '#harness';
 import { createKeyring, defineScenario, type BankStory } from '#kit/lab1';
 import { isNthSeed } from '#kit/wide';
 
-/** If sender and receiver are just joined, b1 to b1b1 reads the same as b1b1 to b1. */
+/** Some seeds name the banks b1 and b1b1, to fool a seal that concatenates sender and receiver. */
 function nameNodes(story: BankStory) {
   const second = isNthSeed(story, 2) ? 'b1b1' : 'b2';
   const banks = ['b1', second];
@@ -12,7 +12,7 @@ function nameNodes(story: BankStory) {
 
 type Old = { readonly from: NodeId; readonly to: NodeId; readonly message: Plain };
 
-/** Sends whatever passes back to its sender, to its receiver once more, and to the other bank. */
+/** Replays every message to its sender, to its receiver and, where possible, to the other bank. */
 function replayAll(story: BankStory): readonly Old[] {
   const { nemesis, dice } = story;
   const { banks, other } = nameNodes(story);
@@ -31,7 +31,7 @@ function replayAll(story: BankStory): readonly Old[] {
 
 type Asked = { readonly node: NodeId; readonly to: NodeId; readonly lives: number };
 
-/** Makes a call, and notes who asked whom, and when. */
+/** Makes a random call, and records its caller, its bank and how often that bank has started. */
 async function callSomeone(story: BankStory, asked: Map<string, Asked>): Promise<void> {
   const { dice } = story;
   const { banks, nodes, other } = nameNodes(story);

@@ -31,7 +31,7 @@ export default defineScenario({
     followRun(story).on('send', ({ forged, node, to, message }) => {
       if (forged || !dice.chance(0.3)) return;
       const extra = drawValue(dice);
-      // A table of keys may seem to have one for a stranger who is called `constructor`.
+      // Looking up the sender `constructor` in a plain object of keys finds an inherited property.
       const stranger = dice.pick(['constructor', '__proto__', 'mallory']);
       if (dice.chance(0.3)) nemesis.forge(stranger, to, message);
       else if (dice.chance(0.2)) nemesis.forge(to, node, message);

@@ -1,10 +1,10 @@
 import { createKeyring, defineScenario } from '#kit/lab1';
 
-/** Calls on each line, one after another. */
+/** The number of sequential calls on each of the two links. */
 const CALLS = 50;
-/** So many calls may pass until a client knows a line. */
+/** The first calls on the slow link aren't counted, so the client can measure its latency. */
 const LEARNING = 20;
-/** ms: there and back on the long line, at least. */
+/** The slow link's minimum round-trip time, in ms. */
 const LONG = 600;
 
 export default defineScenario({
@@ -35,7 +35,7 @@ export default defineScenario({
     story.on('send', ({ forged, node, to, message }) => {
       const memo = story.memoOf(message, node, to) ?? '';
       if (forged || node === 'bank' || !marked.delete(memo)) return;
-      // Before the true one, and for another account.
+      // Deliver a copy with a different account ahead of the original.
       const { args } = message as { readonly args: object };
       nemesis.forge(
         node,

@@ -1,11 +1,11 @@
-/** What somebody in the middle can do: make other messages of those that pass by. */
+/** The ways in which a man-in-the-middle attacker can alter a message. */
 import { isFields, type Dice, type Fields, type NodeId, type Plain } from '#harness';
 import type { Keys } from '../../../../labs/lab1-rpc/types.ts';
 
 const fieldsOf = (value: Plain | undefined): Fields | undefined =>
   isFields(value) ? value : undefined;
 
-/** Gives each node its keys: one secret for each pair. */
+/** Returns a function that gives a node its keys. Each pair of nodes shares one secret. */
 export function createKeyring(seed: string, nodes: readonly NodeId[]): (self: NodeId) => Keys {
   const secret = (...pair: readonly NodeId[]): string => `${seed} ${pair.toSorted().join(' ')}`;
   return (self) =>
@@ -14,7 +14,7 @@ export function createKeyring(seed: string, nodes: readonly NodeId[]): (self: No
     );
 }
 
-/** The part that a bank or a client acts upon. */
+/** Returns the payload: a request's arguments or a reply's value. */
 function messageContent(message: Fields): Fields | undefined {
   return fieldsOf(message['args']) ?? fieldsOf(fieldsOf(message['result'])?.['value']);
 }
@@ -24,7 +24,7 @@ function withContent(message: Fields, content: Fields): Fields {
   return { ...message, result: { ...fieldsOf(message['result']), value: content } };
 }
 
-/** Every number in it becomes another. */
+/** Adds a million to every number in a value, recursively. */
 function inflateNumbers(value: Plain): Plain {
   if (typeof value === 'number') return value + 1_000_000;
   if (Array.isArray(value)) return value.map((one: Plain) => inflateNumbers(one));
@@ -40,7 +40,7 @@ const inflateAmounts: AlterMessage = (message) => {
   return content && withContent(message, inflateNumbers(content) as Fields);
 };
 
-/** A number becomes its text: the same, where both are only written down. */
+/** Replaces numbers with strings, which fools a seal that doesn't distinguish 7 from '7'. */
 const turnNumbersIntoText: AlterMessage = (message) => {
   const content = messageContent(message);
   if (!content) return undefined;
@@ -51,7 +51,7 @@ const turnNumbersIntoText: AlterMessage = (message) => {
   return withContent(message, Object.fromEntries(Object.entries(content).map(asText)));
 };
 
-/** The last character of one field moves to the next: the same text, if fields are just joined. */
+/** Moves a field's last character to the next field, to fool a seal that concatenates them. */
 const moveCharacterToNextField: AlterMessage = (message, dice) => {
   const content = messageContent(message) ?? {};
   const names = Object.keys(content).toSorted();
@@ -72,7 +72,7 @@ function hasSameForm(value: Plain | undefined, text: string): boolean {
   return typeof value === 'string';
 }
 
-/** Under the id of another call, one of the last: it may still be open. */
+/** Substitutes the ID of a different recent call, which may still be pending. */
 const replaceId: AlterMessage = (message, dice, earlier) => {
   const others = earlier.slice(-8).flatMap((one) => {
     const id = fieldsOf(one)?.['id'];
@@ -86,7 +86,7 @@ const addField: AlterMessage = (message) => {
   return content && withContent(message, { ...content, priority: 1 });
 };
 
-/** Whatever a seal may ride in is cut off, and then it says something else. */
+/** Strips every field that could hold a seal, then changes the payload. */
 const removeSeal: AlterMessage = (message, dice, earlier) => {
   const { kind, id, method, args, result } = message;
   const bare = { kind, id, ...(kind === 'request' ? { method, args } : { result }) } as Fields;
@@ -98,7 +98,7 @@ const inflateExtra: AlterMessage = (message) =>
     ? undefined
     : { ...message, extra: inflateNumbers(message['extra']) };
 
-/** Whatever a seal may be, an empty text is the beginning of it. */
+/** Changes the amounts and empties the strings in `extra`, to fool a prefix comparison of seals. */
 const emptySeal: AlterMessage = (message, dice, earlier) => {
   const extra = fieldsOf(message['extra']);
   if (!extra) return undefined;
@@ -131,7 +131,7 @@ const ALTERATIONS = [
   turnIntoRefusal,
 ];
 
-/** A message that its sender has not written; undefined where there is nothing to alter. */
+/** Applies a random alteration. Returns undefined if the chosen one doesn't fit this message. */
 export function alterMessage(
   message: Plain,
   dice: Dice,

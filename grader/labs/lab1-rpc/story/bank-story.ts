@@ -26,10 +26,10 @@ import { createCallNamer } from './message-names.ts';
 type WithoutMemo<M extends Method> = Omit<Args<M>, 'memo'> & { memo?: string };
 type CallOptions = { within?: Millis; client?: number; to?: NodeId };
 
-/** A few saves take less, and faults may strike them. */
+/** A startup this long counts as slow. A few saves take less, so faults can still hit them. */
 const MAX_QUICK_START: Millis = 10;
 
-/** Lab 1's stories: a bank, its clients, and calls that each have a memo of their own. */
+/** The scenario API for Lab 1: starts banks and clients, and gives each call a unique memo. */
 export class BankStory extends Story {
   readonly #program: NodeProgram;
   #memos = 0;
@@ -41,10 +41,9 @@ export class BankStory extends Story {
   readonly lateCopies: Intervention[] = [];
   /** @internal Whether the final check has begun. Background traffic stops then. */
   isEnding = false;
-  /** Which call an id means on the way between two nodes. */
   readonly #memoOf = createCallNamer();
   readonly #callers = new Map<string, NodeId>();
-  /** For how long some node has been busy with a slow start, and when the last one ends. */
+  /** The total time taken by slow node startups, and when the latest one ends. */
   #slowStarts: Millis = 0;
   #startsEndAt: Millis = 0;
 
@@ -129,7 +128,7 @@ export class BankStory extends Story {
   ): Promise<Outcome<Value<M>>> {
     const { within, client = 0, to = 'bank' } = options;
     const memo = args.memo ?? this.nextMemo();
-    // Nobody asks anything on a node that is down.
+    // A call on a crashed node never starts, so it isn't pending.
     if (this.world.nodes.get(node)?.life) this.openCalls.add(memo);
     this.#callers.set(memo, node);
     this.inventory.recordCall(to, method, args);
@@ -212,13 +211,13 @@ export class BankStory extends Story {
     return this.#slowStarts > 0;
   }
 
-  /** Waits while a node is busy with its start: faults that go by the clock begin after that. */
+  /** Waits for slow nodes to finish starting. Call this before scheduling timed faults. */
   async untilStarted(): Promise<void> {
     await this.sleep(0);
     if (this.#slowStarts > 0) await this.sleep(this.#slowStarts);
   }
 
-  /** Sleeps, and does not count the time in which a node is busy with a restart. */
+  /** Sleeps for `ms`, not counting time spent on slow node startups. */
   async sleepWhileStarted(ms: Millis): Promise<void> {
     let left = ms + Math.max(0, this.#startsEndAt - this.now());
     do {
@@ -236,7 +235,7 @@ export class BankStory extends Story {
     this.#startsEndAt = end;
   }
 
-  /** Schedules faults whose times count from now, without the time of slow starts. */
+  /** Schedules faults relative to now, not counting time spent on slow node startups. */
   scheduleFromNow(plan: FaultPlan): void {
     const now = this.now();
     const known = plan.filter((one) => one.when || !this.startsSlowly);

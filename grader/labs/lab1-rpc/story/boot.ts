@@ -2,10 +2,10 @@ import type { BootNode, Plain } from '#harness';
 import type { NodeConfig } from '../../../../labs/lab1-rpc/node.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 
-/** What a scenario says of a node; the steps of its bank are told to the monitors besides. */
+/** The node settings that a scenario chooses. `stepped` is reserved for the monitors. */
 export type NodeOptions = Omit<NodeConfig, 'stepped'>;
 
-/** A node that plays this role: a bank, a client, or both. */
+/** Returns the boot function for a node whose role is a bank, a client, or both. */
 export function createBankBoot(program: NodeProgram, role: Plain): BootNode {
   const options = role as NodeOptions;
   return createBoot(program, (life) =>

@@ -89,7 +89,7 @@ async function readOutcomes(story: BankStory): Promise<void> {
       if (forgotten.has(intent) || !isUp(story, node)) continue;
       let isAnswered = false;
       void story.outcome(node, intent).then(() => (isAnswered = true));
-      // The scenario's own tasks may still forget the intent. Then no answer is owed.
+      // The scenario's own tasks may still forget the intent, in which case no answer is required.
       await story.until(() => isAnswered || forgotten.has(intent));
     }
   }

@@ -1,4 +1,4 @@
-/** The state in question is the books, or what the disks keep of a call and of its client. */
+/** Picks the state to show in a failure report: the ledger, or a call's or client's saved data. */
 import type { Plain } from '#harness';
 import {
   describeSavedChange,
@@ -8,10 +8,10 @@ import {
 } from '../../../kit/state-changes.ts';
 import { isFields, type Fields } from '../../../kit/values.ts';
 
-/** Shorter texts are found in an id by chance. */
+/** A shorter string could match part of an ID by coincidence. */
 const MIN_NAME_LENGTH = 4;
 
-/** A client breaks these whatever a server keeps. */
+/** Violations of these rules don't depend on the server's state. */
 const CLIENT_RULES = [
   'wire-format',
   'own-reply',
@@ -55,7 +55,7 @@ export const findStates: FindStates = ({ rule, violation, history }) => {
   const memo = violation.text.split(/[^\w-]+/).find((word) => memos.has(word));
   const { id, extra } = requests.findLast(({ args }) => readMemo(args) === memo) ?? {};
   if (memo === undefined || typeof id !== 'string') return [];
-  // A server may keep a call under its id, or under the client's name in the id or beside it.
+  // A server may key its records by call ID, or by a client name taken from the ID or `extra`.
   const isInId = (text: string): boolean =>
     id.startsWith(text) && !/\d/.test(id.charAt(text.length));
   const isBeside = (text: string): boolean =>

@@ -1,5 +1,5 @@
 const ORDINARY = /^(?!null$|undefined$|false$)[a-z]\w+(?: \w+)*$/;
 
-/** The name of an account, a payment or an intent; in quotes, unless it is an ordinary word. */
+/** Formats the name of an account, payment or intent, quoting it if it's unusual. */
 export const formatName = (name: string): string =>
   ORDINARY.test(name) ? name : JSON.stringify(name);

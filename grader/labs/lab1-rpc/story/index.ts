@@ -1,4 +1,4 @@
-/** The vocabulary of Lab 1's scenarios. */
+/** The API that Lab 1's scenarios import from `#kit/lab1`. */
 import { lab1Rules } from '../rules/index.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
@@ -23,7 +23,7 @@ export { harassCalls, widenWorkload } from './wide-runs.ts';
 export { alterMessage, createKeyring } from './alter-message.ts';
 export { drawBadNetwork } from '../../../kit/bad-network.ts';
 
-/** Checks the shape of a scenario, and gives its story the words of the bank. */
+/** Defines a Lab 1 scenario, whose `run` receives a `BankStory`. */
 export const defineScenario = createDefineScenario<BankStory>();
 
 export const kit: LabKit = {

@@ -2,7 +2,7 @@ import type { NodeId } from '#harness';
 import type { Payment } from '../../../../labs/lab1-rpc/types.ts';
 import type { NodeOptions } from './boot.ts';
 
-/** What calls have tried to change at one bank. */
+/** The accounts and payments that calls have tried to change at one bank. */
 export type BankData = {
   readonly accounts: Set<string>;
   readonly ownedAccounts: Set<string>;

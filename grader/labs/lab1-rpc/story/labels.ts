@@ -6,10 +6,10 @@ import { formatName } from './format-name.ts';
 
 const round = (ms: number): number => Number(ms.toFixed(3));
 
-/** An id as a reader can tell it from others: long ones by their ends. */
+/** Abbreviates a long ID to its first and last five characters. */
 const shortId = (id: string): string => (id.length > 12 ? `${id.slice(0, 5)}…${id.slice(-5)}` : id);
 
-/** As many fields as there is room for: a field that is cut says nothing, or something else. */
+/** Shortens a value for a label. Omits whole fields, since a truncated one could mislead. */
 function formatShortened(value: Plain, most = 48): string {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     const text = shorten(value);
@@ -23,11 +23,11 @@ function formatShortened(value: Plain, most = 48): string {
   return `{${[...shown, ...(shown.length < fields.length ? ['…'] : [])].join(', ')}}`;
 }
 
-/** What the two sides tell each other beside the call: often just what a failure is about. */
+/** Labels include the `extra` field, because it often explains a failure. */
 const formatExtra = (extra: Plain | undefined): string =>
   extra === undefined ? '' : ` ${formatShortened(extra)}`;
 
-/** A message in a few words: the method, what it is about, and the call's id. */
+/** Returns a short label for a message, such as `request deposit m1 [r1]`. */
 function describe(message: Plain): string {
   const one = message as Message;
   switch ((one as { kind?: unknown } | null)?.kind) {
@@ -52,7 +52,7 @@ function describe(message: Plain): string {
 const formatArgument = (value: Plain): string =>
   typeof value === 'string' && value.length < 12 ? formatName(value) : shorten(value);
 
-/** A call of the bank by its values: `deposit m1 alice 10`, `transfer m2 alice → bob 5`. */
+/** Formats a bank call: `deposit m1 alice 10`, `transfer m2 alice → bob 5`. */
 function showCall(to: NodeId, method: string, args: object): string {
   const values = Object.entries(args).map(([key, value]: [string, Plain]) =>
     key === 'to' ? `→ ${formatArgument(value)}` : formatArgument(value),
@@ -64,7 +64,7 @@ type Arguments = {
   readonly [M in keyof Application]: Parameters<Application[M]>;
 };
 
-/** What the application asks: `deposit m1 alice 10, within 500 ms`, `intend i1: …`. */
+/** Formats an application's call: `deposit m1 alice 10, within 500 ms`, `intend i1: …`. */
 function describeCall(name: string, args: readonly Plain[]): string {
   switch (name as keyof Application) {
     case 'call': {
@@ -80,13 +80,13 @@ function describeCall(name: string, args: readonly Plain[]): string {
       return `outcome of ${formatName(String(args[0]))}?`;
     case 'forget':
       return `forget ${formatName(String(args[0]))}`;
-    // Programs of a play offer functions of their own.
+    // The programs used in plays can define other methods.
     default:
       return `${name}(${args.map((arg) => shorten(arg)).join(', ')})`;
   }
 }
 
-/** What it is told: `ok {receipt: 1, balance: 10}`, `unknown`, `refused`; or whatever else came. */
+/** Formats a call's result, such as `ok {receipt: 1, balance: 10}`, `unknown` or `refused`. */
 function describeAnswer(name: string, value: Plain): string {
   if (name === 'intend' || name === 'forget') return 'done';
   const { status, value: returned } = (value ?? {}) as { status?: unknown; value?: Plain };

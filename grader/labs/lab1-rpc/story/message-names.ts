@@ -1,13 +1,13 @@
 import { defaultMessageName, type NameMessage, type NodeId, type Plain } from '#harness';
 
-/** What is read of a message; junk has none of it. */
+/** The fields that identify a message. A malformed message may have none of them. */
 type MessageFields = {
   readonly kind?: string;
   readonly id?: string;
   readonly args?: { readonly memo?: string };
 };
 
-/** Says which call, by its memo, a message is about: a reply by its id, which a request named. */
+/** Returns a function that finds a message's memo. It matches replies to earlier requests by ID. */
 export function createCallNamer(): (
   message: Plain,
   from: NodeId,
@@ -22,7 +22,7 @@ export function createCallNamer(): (
   };
 }
 
-/** `request m7`: the same, whatever id the call has in this run. */
+/** Names messages by memo, as in `request m7`, so that names don't depend on request IDs. */
 export function createMessageNamer(): NameMessage {
   const memoOf = createCallNamer();
   return (message, from, to) => {

@@ -1,10 +1,10 @@
-/** What other programs on the same network may send. */
+/** Malformed and foreign messages, such as other programs on the same network might send. */
 import { isFields, type Dice, type NodeId, type Plain } from '#harness';
 import { drawValue, followRun } from '../../../kit/wide/index.ts';
 import type { BankStory } from './bank-story.ts';
 import { drawNames } from './wide-calls.ts';
 
-/** What comes through the network and is no message. */
+/** Values that aren't valid Lab 1 messages. */
 export const JUNK: readonly Plain[] = [
   null,
   7,
@@ -18,7 +18,7 @@ export const JUNK: readonly Plain[] = [
   { kind: 'note' },
 ];
 
-/** A request or a note of another program. It only reads, so it may be executed by mistake. */
+/** Returns a random request or note from another program. Executing it changes nothing. */
 export function drawStrangeMessage(dice: Dice): Plain {
   const extra = drawValue(dice);
   if (dice.chance(0.2)) return { kind: 'note', extra };
@@ -26,17 +26,17 @@ export function drawStrangeMessage(dice: Dice): Plain {
   return { kind: 'request', id: dice.pick(drawNames(dice, 3)), method: 'balance', args, extra };
 }
 
-/** A value of another type: it cannot have the form that the client uses. */
+/** Returns a value of a different type, which therefore can't match the client's format. */
 const changeType = (value: Plain): Plain => (typeof value === 'number' ? 'x' : 7);
 
 function changeForm(extra: Plain, dice: Dice): Plain {
   if (!isFields(extra) || dice.chance(0.3)) return dice.chance(0.5) ? null : changeType(extra);
-  // The type of a field that is null now is not known.
+  // Skip null fields, because we can't tell what type they normally have.
   const [field] = dice.shuffled(Object.entries(extra).filter(([, value]) => value !== null));
   return field ? { ...extra, [field[0]]: changeType(field[1]) } : null;
 }
 
-/** Until the calm, copies of some requests arrive first, with an `extra` of another form. */
+/** Until faults end, precedes some requests with a copy that has a malformed `extra`. */
 export function forgeStrangeExtras(story: BankStory, clients: readonly NodeId[]): void {
   const run = followRun(story);
   run.on('send', ({ forged, node, to, message }) => {

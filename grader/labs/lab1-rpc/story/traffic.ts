@@ -1,23 +1,23 @@
-/** Applications that call again and again, and begin anew when their node does. */
+/** Background traffic: applications that keep making calls, and start again after a restart. */
 import { exponential, type Millis, type NodeId } from '#harness';
 import type { BankStory } from './bank-story.ts';
 import type { DrawnCall } from './wide-calls.ts';
 
 export type TrafficOptions = {
   readonly nodes: readonly NodeId[];
-  /** The banks to call, one at a time. By default, only `bank`. */
+  /** Each call goes to one of these banks, chosen at random. Defaults to `['bank']`. */
   readonly banks?: readonly NodeId[];
-  /** Clients on each node. */
+  /** The number of clients on each node. */
   readonly clients: number;
-  /** The most calls that an application keeps open on one client; how many is drawn for each. */
+  /** The maximum number of concurrent calls per client. Each gets a random limit up to this. */
   readonly open: number;
   /** The mean pause before a call. */
   readonly gap: Millis;
-  /** Calls in all. */
+  /** The total number of calls. */
   readonly calls: number;
-  /** Draws the deadline of a call; that of types.ts unless said. */
+  /** Returns each call's timeout. By default, calls use `DEADLINE` from types.ts. */
   readonly within?: () => Millis;
-  /** Draws each call; by default, ordinary calls about three ordinary accounts. */
+  /** Generates each call. The default makes random calls on the accounts alice, bob and carol. */
   readonly drawCall?: () => DrawnCall;
 };
 
@@ -35,13 +35,13 @@ function drawOrdinaryCall({ dice }: BankStory): DrawnCall {
   return { method, args: { from: account, to: dice.pick(ACCOUNTS), amount } };
 }
 
-/** Begins at once. Ends when all calls have been made, or when it is stopped. */
+/** Starts making calls in the background, until all have been made or the traffic is stopped. */
 export function startTraffic(story: BankStory, options: TrafficOptions): RunningTraffic {
   const { nodes, banks = ['bank'], clients, open, gap, within } = options;
   const { world, dice } = story;
   let left = options.calls;
 
-  /** One after another; so many of these as calls are to be open at once. */
+  /** Makes calls one at a time. A client runs several of these loops to make concurrent calls. */
   const callAgainAndAgain = async (node: NodeId, life: number, client: number): Promise<void> => {
     for (;;) {
       await story.sleepWhileStarted(exponential(dice.uniform()) * gap);

@@ -1,4 +1,4 @@
-/** Calls of every kind that the contract allows, with awkward names and amounts. */
+/** Generates calls of every kind that the contract allows, with edge-case names and amounts. */
 import type { Dice } from '#harness';
 import type { Args, Method, Payment } from '../../../../labs/lab1-rpc/types.ts';
 import type { Story } from '../../../kit/story.ts';
@@ -6,7 +6,7 @@ import { drawKeys, drawText, seedNumber } from '../../../kit/wide/index.ts';
 
 export type DrawnCall = { readonly method: Method; readonly args: Omit<Args<Method>, 'memo'> };
 
-/** Accounts, payments and intents may have any other name. */
+/** The contract allows any name but `__proto__` for accounts, payments and intents. */
 const NAMES = { isAllowed: (name: string): boolean => name !== '__proto__' };
 const UNKNOWN_METHODS = ['closeAccount', 'constructor', 'Deposit', ''];
 
@@ -26,11 +26,14 @@ export function drawWrite(story: Story, memo: string): [Method, Args<Method>] {
   return ['transfer', { memo, from: 'alice', to: 'bob', amount: story.dice.pick([0, amount]) }];
 }
 
-/** Draws calls about a few accounts. With `payments`, many of them put a payment, often again. */
+/**
+ * Returns a generator of random calls on three accounts. `payments` adds `putPayment` calls, many
+ * of which reuse a payment ID.
+ */
 export function createCallDrawer(story: Story, { payments = false } = {}): () => DrawnCall {
   const { dice } = story;
   const awkward = drawNames(dice, 3);
-  // Most mistakes show with the first seed, and ordinary names make that report easier to read.
+  // Most bugs show up on the first seed, and ordinary names make that report easier to read.
   const accounts = seedNumber(story) === 1 ? ['alice', 'bob', 'carol'] : awkward;
   const account = (): string => dice.pick(accounts);
   const amount = (): number => (dice.chance(0.1) ? 0 : dice.integer(1, 30));

@@ -1,4 +1,4 @@
-/** What the swarms share: runs of several sizes, and faults that follow them. */
+/** Workloads and faults that the randomized scenarios share. */
 import type { Millis, NodeId } from '#harness';
 import type { Outcome } from '../../../../labs/lab1-rpc/types.ts';
 import {
@@ -17,8 +17,8 @@ import { createCallDrawer } from './wide-calls.ts';
 export type Workload = TrafficOptions & { /** How long the faults go on. */ readonly busy: Millis };
 
 /**
- * Gives a workload awkward calls. In one of four runs, a single client makes all calls, and more of
- * them. In another, everything takes up to minutes, and some calls wait that long.
+ * Adds edge-case calls to a workload, and varies it by seed. On a quarter of the seeds, one client
+ * makes all the calls, up to 130. On another quarter, the run and some timeouts can last minutes.
  */
 export function widenWorkload(story: BankStory, usual: Workload): Workload {
   const { dice } = story;
@@ -34,7 +34,7 @@ export function widenWorkload(story: BankStory, usual: Workload): Workload {
   return { ...wide, busy, gap: (usual.gap * busy) / usual.busy, within };
 }
 
-/** Loses all requests of some calls for a while, or all replies, while other calls go on. */
+/** Temporarily drops all requests or all replies of a few calls, while other calls proceed. */
 function starveCalls(story: BankStory, run: RunFollower, longest: Millis): void {
   const seen = new Set<string>();
   run.on('send', ({ node, to, message }) => {
@@ -51,16 +51,22 @@ function starveCalls(story: BankStory, run: RunFollower, longest: Millis): void 
 
 type Victims = {
   readonly crashing: readonly NodeId[];
-  /** They are paused or cut off, but keep their memory. */
+  /** Nodes that may be paused or partitioned, but never crash. */
   readonly surviving?: readonly NodeId[];
 };
 
 type CallFaults = {
-  /** Waits `busy` ms, and then for three results, so that a slow program's replies meet faults. */
+  /**
+   * Waits `busy` ms, then up to 5 s more until there are three results, so that even a slow program
+   * sends replies while the faults are active.
+   */
   waitForResults(method?: 'call' | 'outcome'): Promise<void>;
 };
 
-/** Until the calm period: faults after each kind of event, starved calls, and late copies. */
+/**
+ * Until the calm period begins, injects faults after each kind of event, drops the messages of some
+ * calls, and delivers late duplicates.
+ */
 export function harassCalls(story: BankStory, busy: Millis, victims: Victims): CallFaults {
   const { crashing, surviving = [] } = victims;
   const run = followRun(story);
@@ -70,7 +76,7 @@ export function harassCalls(story: BankStory, busy: Millis, victims: Victims): C
   strikeAfterEachKind(run, { ...limits, victims: [...crashing, ...surviving], harms });
   starveCalls(story, run, busy);
   const copies = keepLateCopies(run, { late: [50, 2 * busy], originals: 0.2, max: 40 });
-  // A message from an earlier life does most harm when the new life has made its first calls.
+  // A message from before a crash does the most harm after the restarted node's first calls.
   run.on('start', () => run.soon(busy / 4, () => copies.release(run.dice.integer(1, 6))));
   return {
     async waitForResults(method = 'call') {

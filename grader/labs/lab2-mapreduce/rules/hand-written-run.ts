@@ -1,4 +1,4 @@
-/** A hand-written run of a job: two files, two reduce tasks, two workers. */
+/** Builds a job's trace for testing the rules: two files, two reduce tasks and two workers. */
 import type { Millis, NodeId } from '#harness';
 import { HandWrittenRun } from '../../../tests/support/kit/hand-written-run.ts';
 import type { Rule } from '../../../kit/monitor.ts';
@@ -26,14 +26,12 @@ export class HandWrittenJob extends HandWrittenRun {
     });
   }
 
-  /**
-   * The rules that were broken, in the order in which they were told, as every scenario has them.
-   */
+  /** The violated rules in the order in which they were reported, excluding opt-in rules. */
   get brokenRules(): readonly string[] {
     return this.#select((rule) => !rule?.onRequest);
   }
 
-  /** Those that are checked only where a scenario asks for them. */
+  /** The violated opt-in rules, which a scenario enables with `extraRules`. */
   get brokenRequestedRules(): readonly string[] {
     return this.#select((rule) => rule?.onRequest === true);
   }
@@ -58,7 +56,7 @@ export class HandWrittenJob extends HandWrittenRun {
     return this.probe(node, 'reduce', { key, count }).probe(node, 'reduced', { key, count });
   }
 
-  /** A worker sends the first half of a text for its temporary file. */
+  /** A worker sends the first half of a write to its temporary file. */
   beginWrite(by: NodeId, text: string): this {
     const args = { name: `tmp-${by}`, text, isLast: false };
     this.emitSend(by, 'files', { kind: 'rpc', method: 'WriteFile', args }, false);
@@ -77,12 +75,12 @@ export class HandWrittenJob extends HandWrittenRun {
     return this.probe('files', 'output', change);
   }
 
-  /** The first half of a file arrives under its final name. */
+  /** A worker writes the first half of a file directly under its final name. */
   write(by: NodeId, name: string, text: string): this {
     return this.writeWhole(by, name, text, [by]);
   }
 
-  /** The last half of a file arrives under its final name. */
+  /** A worker finishes writing a file directly under its final name. */
   writeWhole(by: NodeId, name: string, text: string, writers: readonly NodeId[] = []): this {
     const change = { name, text, writers, by, how: 'write', from: null };
     return this.probe('files', 'output', change);

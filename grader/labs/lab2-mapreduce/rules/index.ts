@@ -1,4 +1,4 @@
-/** The rule book of Lab 2. */
+/** Lab 2's rules and the monitor that checks them. */
 import type { MonitorFactory, RuleBook } from '../../../kit/monitor.ts';
 import { outputRules } from './output-rules.ts';
 import { progressRules } from './progress-rules.ts';
@@ -9,7 +9,7 @@ import { scheduleRules } from './schedule-rules.ts';
 
 const groups = [outputRules, scheduleRules, progressRules, removalRules];
 
-/** One monitor: the rules share what they remember, and each event is read once. */
+/** A single monitor runs all the rules, so they share state and each event is processed once. */
 const jobMonitor: MonitorFactory = {
   rules: groups.flatMap(({ rules }): readonly string[] => rules),
   create: (context) => new RunFacts(context, groups),

@@ -1,4 +1,4 @@
-/** What the output of a job must be, and how long its tasks take. */
+/** Computes a job's expected output and the CPU time that its tasks need. */
 import type { Millis } from '#harness';
 import { outputName, type FileName, type Key } from '../../../../labs/lab2-mapreduce/types.ts';
 import type { JobOptions } from '../story/boot.ts';
@@ -6,13 +6,13 @@ import { runSequentially } from '../story/sequential.ts';
 import { simulatedApps } from '../story/simulated-apps.ts';
 import { COST } from '../story/simulated-job.ts';
 
-/** Keys may hold tabs and other characters that nobody sees. */
+/** Quotes a string for a report, since keys may contain tabs and other invisible characters. */
 export const quote = (text: string | undefined): string => JSON.stringify(text ?? '');
 
-/** What is known of one key before the job begins. */
+/** A key's partition and sources, computed from the job's input. */
 export type KeyFacts = {
   readonly partition: number;
-  /** The map tasks that emit a value for it. */
+  /** The input file of each value that is emitted for this key. */
   readonly inputs: readonly FileName[];
 };
 
@@ -47,14 +47,14 @@ export class JobFacts {
     return sorted.map((key, i) => ({ key, text: texts[i] ?? '' }));
   }
 
-  /** The key of a line: values may hold spaces, and so may keys. The longest key that fits. */
+  /** Finds an output line's key. Keys and values may contain spaces, so the longest match wins. */
   keyOf(line: string): Key | undefined {
     for (let end = line.length - 1; end >= 0; end--)
       if (line[end] === ' ' && this.keys.has(line.slice(0, end))) return line.slice(0, end);
     return undefined;
   }
 
-  /** Processor time of each map task, and of each reduce task. */
+  /** The CPU time that each map task needs. */
   get mapTimes(): readonly Millis[] {
     return Object.values(this.options.inputs).map((text) => text.length * COST.character);
   }
@@ -67,8 +67,8 @@ export class JobFacts {
   }
 
   /**
-   * How long `workers` workers take at most if none is ever idle while a task waits (Graham 1966),
-   * and each task is done up to `attempts` times.
+   * An upper bound on the job's duration, if no worker is idle while a task waits (Graham 1966). It
+   * allows for running each phase's longest task `attempts` times.
    */
   maxDuration(workers: number, attempts: number): Millis {
     const phase = (times: readonly Millis[]): Millis =>

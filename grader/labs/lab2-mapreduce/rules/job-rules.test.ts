@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { HandWrittenJob } from './hand-written-run.ts';
 
-/** Both files are mapped, and both keys are reduced as they should be. */
+/** Creates a run in which both files have been mapped and both keys correctly reduced. */
 const reduced = (): HandWrittenJob =>
   new HandWrittenJob().map('w1', 'a').map('w2', 'b').reduce('w1', 'the', 2).reduce('w2', 'cat', 1);
 
@@ -41,7 +41,7 @@ describe('the lines of an output file', () => {
     ['an empty line at the end', 'the 3\n\n', 'same-as-sequential'],
   ])('%s', (_what, text, rule) => {
     expect(reduced().commit('w1', 'out-0', text).brokenRules).toContain(rule);
-    // Before step A3 a worker may write the file under its final name: its lines count then, too.
+    // Before step A3, a worker may write directly to the output file. Its lines are still checked.
     expect(reduced().writeWhole('w1', 'out-0', text).brokenRules).toContain(rule);
   });
 
@@ -175,7 +175,7 @@ describe('shares-reduce-tasks', () => {
 });
 
 describe('keeps-completed-work', () => {
-  /** The coordinator lives for so long after file a is mapped, and starts again. */
+  /** Maps file a, restarts the coordinator at `time`, and then maps the file again. */
   const restartAfter = (time: number): HandWrittenJob => {
     const run = new HandWrittenJob().map('w1', 'a');
     run.beginMap('w2', 'b');

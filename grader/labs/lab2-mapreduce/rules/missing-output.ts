@@ -16,7 +16,7 @@ export const listMissingOutputs = (context: Options, { job, outputs }: RunFacts)
     .filter(([name, text]) => !outputs.has(name) && (text !== '' || !isFormForgiven(context)))
     .map(([name]) => name);
 
-/** If no output file is missing, says since when: only `runJob` has yet to resolve. */
+/** Describes a job whose output is complete although `runJob` hasn't resolved. */
 export function describeCompleteOutput(context: Options, facts: RunFacts): Cause | undefined {
   const last = [...facts.outputs.values()].at(-1);
   if (!last || listMissingOutputs(context, facts).length > 0) return undefined;
@@ -70,7 +70,7 @@ export function describeMissingOutput(name: FileName, facts: RunFacts): Cause {
     };
   }
   const reducers = findReducers(name, facts);
-  // The first may hold something that the last waits for.
+  // Show the first reducer too: it may hold a lock that the last one is waiting for.
   const causes = reducers
     .filter((_, i) => i === 0 || i === reducers.length - 1)
     .map((reducer) => describeReducer(name, reducer));

@@ -1,4 +1,4 @@
-/** Why a pair did not reach `reduce`. */
+/** Explains why a key-value pair never reached `reduce`. */
 import { describeMessage, type Millis, type NodeId } from '#harness';
 import type { Key } from '../../../../labs/lab2-mapreduce/types.ts';
 import { cite } from '../../../kit/values.ts';
@@ -7,7 +7,7 @@ import { quote, type JobFacts } from './job-facts.ts';
 import type { Cause } from './missing-output.ts';
 import type { RunFacts } from './run-facts.ts';
 
-/** Whether the values of a key were reduced under another key, in a sentence. */
+/** Describes a key whose values seem to have been reduced under a different key. */
 export function describeChangedKey(
   { name, by }: OutputChange,
   written: ReadonlySet<Key>,

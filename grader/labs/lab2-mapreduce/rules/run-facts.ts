@@ -1,4 +1,4 @@
-/** Reads the events of a run, remembers what the rules need, and notifies them in job terms. */
+/** Tracks the state that the rules share, and turns trace events into `RunWatcher` callbacks. */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import type { FileName, Key } from '../../../../labs/lab2-mapreduce/types.ts';
 import { isDisturbance } from '../../../kit/disturbances.ts';
@@ -16,42 +16,42 @@ export type MapAttempt = {
   readonly input: FileName;
   readonly node: NodeId;
   readonly start: Probe;
-  /** It was given the whole text of the file. */
+  /** Whether `job.map` was given the whole input file. */
   readonly isWhole: boolean;
   end: Probe | undefined;
 };
 
-/** A change of an output file. */
+/** A change to an output file. */
 export type Commit = OutputChange & {
   readonly event: Probe;
-  /** The worker's request that made the change, or else the change itself. */
+  /** The worker's request that caused the change, or the change event if no request is known. */
   readonly request: EventOf<'send' | 'probe'>;
 };
 
 export class WorkerFacts extends NodeFacts {
-  /** Map tasks and keys that it works on at this moment. */
+  /** The number of `job.map` and `job.reduce` calls in progress. */
   tasks = 0;
-  /** Since when it has had no task. */
+  /** When the worker last became idle. */
   idleSince: Millis = 0;
   #busyTime: Millis = 0;
   #busySince: Millis = 0;
-  /** The end of its latest task, or else its start. */
+  /** The end of the worker's latest task or, if it hasn't finished one, its startup. */
   lastWork: { readonly event: EventOf<'probe' | 'start'>; readonly text: string } | undefined;
   readonly reductions = new Map<Key, { readonly event: Probe; readonly count: number }>();
-  /** By file name: its latest request to begin writing the file, or to rename another to it. */
+  /** For each file name: the latest request to start writing it, or to rename a file to it. */
   readonly fileRequests = new Map<FileName, EventOf<'send'>>();
-  /** By recipient: its latest message that the network dropped. */
+  /** For each recipient: the latest message from this worker that the network dropped. */
   readonly lostMessages = new Map<NodeId, EventOf<'send'>>();
-  /** The last file of which it has sent all the text. */
+  /** The latest write for which the worker has sent both halves. */
   lastWrite: { readonly event: EventOf<'send'>; readonly name: FileName } | undefined;
-  /** It has crashed, or was paused. */
+  /** Whether the worker has ever crashed or been paused. */
   hasFailed = false;
-  /** By life: the crash that ended it. */
+  /** The worker's crashes, keyed by the life (incarnation) that each one ended. */
   readonly crashes = new Map<number, EventOf<'crash'>>();
-  /** By life: when its last save became durable. */
+  /** When the latest save became durable, keyed by life (incarnation). */
   readonly saves = new Map<number, Millis>();
 
-  /** How long it has worked, with what it is still at. */
+  /** Returns the total time spent computing, including the task in progress. */
   workedUntil(now: Millis): Millis {
     return this.#busyTime + (this.tasks > 0 ? now - this.#busySince : 0);
   }
@@ -85,7 +85,7 @@ export class WorkerFacts extends NodeFacts {
   }
 }
 
-/** What groups of rules are told. */
+/** The callbacks through which `RunFacts` notifies a group of rules. */
 export type RunWatcher = {
   readonly onMapStarted?: (attempt: MapAttempt) => void;
   readonly onOutput?: (commit: Commit) => void;
@@ -103,25 +103,25 @@ export class RunFacts {
   job: JobFacts | undefined;
   workers: readonly NodeId[] = [];
   readonly mapAttempts: MapAttempt[] = [];
-  /** The keys that somebody has begun to reduce. */
+  /** The keys that some worker has started to reduce. */
   readonly begunKeys = new Set<Key>();
   /** The output files in order of creation: their current state, and how often each was written. */
   readonly outputs = new Map<FileName, Commit & { created: Probe; writes: number }>();
-  /** By the new name: the last rename that a worker has asked for. */
+  /** The latest rename request for each destination name. */
   readonly renames = new Map<FileName, { event: EventOf<'send'>; from: FileName }>();
-  /** By the name of a file: the first halves of the texts for it, since it was last renamed. */
+  /** For each file: the first half of every write since the file was last committed as output. */
   readonly beginnings = new Map<FileName, string[]>();
   /** When the first fault began, or the first message was lost. */
   firstFaultAt: Millis | undefined;
-  /** Something else than a crash has gone wrong, so a message may have been lost or late. */
+  /** Whether messages may have been lost or delayed, other than by a crash or a partition. */
   isDisturbed = false;
   coordinator: NodeId | undefined;
-  /** When each life of the coordinator began and ended. */
+  /** Each start of the coordinator, and when it next crashed. */
   readonly coordinatorLives: { readonly start: Probe; endedAt: Millis }[] = [];
   completeAt: Millis | undefined;
-  /** Somebody waits for the end of the job: a shorter run may lack the question. */
+  /** Whether `finished` has been called on the coordinator. Shrinking may remove that call. */
   isAwaited = false;
-  /** When this life of the coordinator said that the job is done. */
+  /** When the coordinator reported the job as done. A coordinator crash resets this. */
   doneAt: Millis | undefined;
   #lastSend: EventOf<'send'> | undefined;
   readonly #running = new Map<string, MapAttempt>();
@@ -204,7 +204,7 @@ export class RunFacts {
     if (life) life.endedAt = at;
   }
 
-  /** Rules about time judge only a world that has all its nodes: a shorter run may lack some. */
+  /** Timing rules apply only once every node has started, because shrinking may remove nodes. */
   #checkComplete(at: Millis): void {
     if (this.completeAt !== undefined || !this.job || this.workers.length === 0) return;
     if (!this.workers.every((id) => this.world.nodes.get(id)?.isUp)) return;

@@ -1,4 +1,4 @@
-/** How the work is shared: what workers do while nothing goes wrong, and how long the job takes. */
+/** Checks scheduling: unnecessary reruns, idle workers, and how long the job takes. */
 import type { Millis } from '#harness';
 import type { Evidence } from '../../../kit/monitor.ts';
 import { cite, formatMs, proof } from '../../../kit/values.ts';
@@ -19,17 +19,17 @@ type Context = RuleContext<typeof RULES>;
 
 export const scheduleRules = { rules: RULES, watch };
 
-/** A worker that asks for work five times a second is idle for up to 200 ms. */
+/** Leaves room for a worker that polls five times a second, and so idles for up to 200 ms. */
 const MAX_IDLE: Millis = 300;
-/** The rules see a task begin only at `job.map` or `job.reduce`, after a few messages … */
+/** Time for the messages before `job.map` or `job.reduce`, where the rules first see a task. */
 const TIME_TO_BEGIN: Millis = 50;
-/** … and after a reduce task has fetched each map output, perhaps one at a time. */
+/** Extra time per map output, since a reduce task may fetch them one at a time. */
 const TIME_TO_FETCH: Millis = 20;
-/** So often a map task may run while all are healthy: once, and once more as a backup. */
+/** Without faults, a map task may run twice: the original attempt and one backup. */
 const MAX_RUNS = 2;
-/** What a worker and the disk need to let the coordinator know of a completed task. */
+/** Time for a worker to report a completed task, and for the coordinator to save that. */
 const TIME_TO_RECORD: Millis = 500;
-/** Messages take time, workers may idle before each phase, and stragglers must be found. */
+/** Allowances for message delays, idle time before each phase, and detecting stragglers. */
 const SLACK = { factor: 1.1, parallel: 2 * MAX_IDLE + 150, straggler: 2000 };
 
 function watch(context: Context, facts: RunFacts): RunWatcher {
@@ -76,9 +76,10 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
     // If messages are lost or late, a coordinator cannot know in time which tasks are completed.
     if (this.facts.isDisturbed) return;
     const own = mapAttempts.filter((one) => one.input === input);
-    // The attempt that begins now is the last. If a worker of another has failed, output is lost.
+    // A rerun is justified if an earlier attempt's worker has failed, since its output may be lost.
     if (own.slice(0, -1).some((one) => this.facts.world.node(one.node).hasFailed)) return;
-    // A later life may not know a task that an earlier one gave out, and wait for a failed worker.
+    // If any worker has failed, count only tasks completed before the first restart. After it, the
+    // coordinator may be waiting for the failed worker, unaware of tasks that it assigned earlier.
     const lives = coordinatorLives.slice(0, this.#hasWorkerFailed() ? 1 : -1);
     // A coordinator hears only about the tasks that it assigned since its last restart.
     const before = own.find(({ start: { at }, end }) =>
@@ -111,7 +112,7 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
     });
   }
 
-  /** From the end of the last map task on, all workers can reduce. */
+  /** Once the last map task has ended, expects each idle worker to start a waiting reduce task. */
   expectReducers(): void {
     const { job, mapAttempts, workers, world } = this.facts;
     const isMapped = (input: string): boolean =>
@@ -149,7 +150,7 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
     });
   }
 
-  /** An idle worker's last work, and a running map task: the coordinator often waits for that. */
+  /** Cites an idle worker's last task, and any unfinished map task that may be holding it up. */
   #describeWork(idle: WorkerFacts | undefined): Evidence[] {
     const running = this.facts.mapAttempts.find(({ end }) => !end);
     const { lastWork } = idle ?? {};

@@ -1,10 +1,10 @@
 import { dealIntoFiles, defineScenario, drawPairLines } from '#kit/lab2';
 import { AWKWARD_KEYS, seedNumber, isNthSeed, splitTexts } from '#kit/wide';
 
-/** What may follow a word: some of it sorts before the space that ends a key in the output. */
+/** Suffixes for keys. Some make sorting whole output lines differ from sorting by key. */
 const ENDS = ['', '', '', ' 10', ' 2', '\t7', '!', ', the'];
 
-/** Pairs that read the same if key and value are joined. `=` ends a key in the input. */
+/** Pairs that look identical when key and value are joined. `=` is reserved as the separator. */
 const SPLIT_LINES = splitTexts()
   .flat()
   .filter((pair) => !/[\n=]/.test(pair.join('')))

@@ -1,6 +1,6 @@
 import { defineScenario } from '#kit/lab2';
 
-/** Each word occurs once, and they come in order: nothing has to be grouped yet. */
+/** The words are unique and already sorted, so step A1 doesn't need to group them. */
 const WORDS = 'ant bee cat dog eel fox gnu hen ibis jay kite lynx mole newt owl pig'.split(' ');
 
 export default defineScenario({

@@ -10,14 +10,14 @@ export default defineScenario({
   shape: 'story',
   witnesses: { done: 'the job finished' },
   extraRules: ['keeps-workers-busy', 'parallel-speed'],
-  // 2a-any-text judges the order of awkward keys.
+  // 2a-any-text already tests the sort order of edge-case keys.
   ignoredRules: ['sorted-by-key'],
   options: { forgivesForm: true },
   async run(story) {
     const { dice } = story;
     const workers = dice.integer(4, 6);
     const unlucky = dice.integer(0, workers - 1);
-    /** If files are divided beforehand, in turn or in blocks, one worker gets only long ones. */
+    /** If files are assigned up front, round-robin or in blocks, one worker gets only long ones. */
     const isLong = (file: number): boolean =>
       file % workers === unlucky || Math.floor((file * workers) / FILES) === unlucky;
     const lengths = Array.from({ length: FILES }, (_, file) =>

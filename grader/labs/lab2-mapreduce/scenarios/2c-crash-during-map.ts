@@ -17,7 +17,7 @@ export default defineScenario({
     await story.sleep(dice.between(5, 30));
     story.witness('within', story.isMapping(victim));
     nemesis.crash(victim);
-    // It stays down, and nothing else goes wrong.
+    // The worker stays down, and there are no other faults.
     await finishWithoutRescue(story);
   },
 });

@@ -1,12 +1,12 @@
 import { defineScenario, strikeOneTask, type MapReduceStory } from '#kit/lab2';
 import { followRun, seedNumber, strikeAfterEachKind } from '#kit/wide';
 
-/** Each run takes every so many-th kind of message or save, so that four runs take them all. */
+/** Each run targets every fourth kind of message or save, so four runs cover them all. */
 const RUNS = 4;
-/** If nobody has died for so many ms, the job has nothing new to show. */
+/** If no worker has crashed for this many ms, assume that no new kinds of event are coming. */
 const LULL = 8000;
 
-/** After three rounds of such runs, four runs have all their blows at one task. */
+/** Three rounds of `RUNS` seeds, then four seeds in which a single task keeps crashing workers. */
 const SEEDS = 4 * RUNS;
 
 async function failOneTask(story: MapReduceStory, nth: number): Promise<void> {
@@ -29,7 +29,7 @@ export default defineScenario({
     if (nth >= 0) return failOneTask(story, nth);
     const lengths = Array.from({ length: dice.integer(3, 7) }, () => dice.integer(20, 60));
     story.startJob({ lengths, reducers: dice.integer(1, 3), workers: 7 });
-    // The rules about time begin when all nodes have started.
+    // Let all nodes start first, because the timing rules apply only after that.
     await story.sleep(0.01);
     const chosen = new Map<string, boolean>();
     const maxDeaths = story.workers.length - 1;

@@ -19,12 +19,12 @@ export default defineScenario({
     await story.untilOrDone(() => hasOutput() && story.mappedInputs.size >= enough);
     const silence = nemesis.isolate(COORDINATOR);
     nemesis.crash(victim, { for: dice.integer(5, 90) });
-    // Pauses that double without a limit, and tries that are counted, show only after minutes.
+    // Unbounded backoff and retry limits show up only in an outage that lasts minutes.
     const scale = seedNumber(story) % 3 === 1 ? 15 : 1;
     await story.sleep(scale * dice.integer(10_000, 20_000));
     story.witness('long', hasOutput() && !story.isDone);
     if (seedNumber(story) % 12 === 4) {
-      // What the coordinator has noted of a life of minutes must not count against the next one.
+      // The coordinator must not apply a long-running worker's old state after it restarts.
       const unheard = new Set(story.workers);
       story.on('deliver', ({ node, from }) => node === COORDINATOR && unheard.delete(from));
       silence.end();

@@ -22,7 +22,7 @@ export default defineScenario({
       method: 'RenameFile',
       where: (_message, from) => from === first,
     });
-    // Time enough to rename a file of which another attempt has written half.
+    // Delay the second half of later writes, leaving time to rename a half-written file.
     nemesis.delay(
       { where: (message, from) => from !== first && parseWrite(message)?.isLast === true },
       50,
@@ -30,13 +30,13 @@ export default defineScenario({
     const lengths = Array.from({ length: 6 }, () => dice.integer(60, 150));
     story.startJob({ lengths, reducers: 1, workers: 3 });
     await story.untilOrDone(() => first !== undefined);
-    // Only the files can hear it now.
+    // Cut the first writer off from everything but the file store.
     const others = [COORDINATOR, ...story.workers].filter((id) => id !== first);
     if (first !== undefined) for (const other of others) nemesis.cut(first, other);
     world.declareCalm();
     await story.untilOrDone(() => writers.size > 1, 30_000);
     story.witness('both', writers.size > 1);
-    // The first half of the other attempt is there: if both use one file, half of it is renamed.
+    // The second attempt is half written. If both use one file, this commits incomplete output.
     renames.release();
     renames.lift();
     await finishWithoutRescue(story);

@@ -16,7 +16,7 @@ export default defineScenario({
   note: '09-mapreduce#execute-again',
   shape: 'swarm',
   witnesses: { crashes: 'workers crashed at least twice during the job, and it finished' },
-  // 2a-any-text judges the order of awkward keys.
+  // 2a-any-text already tests the sort order of edge-case keys.
   ignoredRules: ['sorted-by-key'],
   options: { forgivesForm: true },
   async run(story) {

@@ -24,10 +24,10 @@ export default defineScenario({
     await story.untilOrDone(() => story.mappedInputs.size >= enough);
     const fault = nemesis.beginFault({ kind: 'slow-node', node: slow, factor: 50 });
     story.world.declareCalm();
-    // A worker that recovers reports its map task while the others are at their reduce tasks.
+    // A worker that recovers reports its map task after the reduce phase has begun.
     if (recovers && (await story.untilOrDone(() => isReducing))) fault.end();
     await finishWithoutRescue(story);
-    // The loser goes on, and has to end without doing any harm.
+    // Let the slower attempt finish, to check that it doesn't damage the output.
     await story.sleep(6000);
   },
 });

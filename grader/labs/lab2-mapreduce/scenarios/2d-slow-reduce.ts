@@ -14,7 +14,7 @@ export default defineScenario({
   async run(story) {
     const { dice, nemesis } = story;
     const lengths = Array.from({ length: 12 }, () => dice.integer(150, 250));
-    // An only task has no others of its kind to be compared with.
+    // With a single reduce task, a straggler can't be detected by comparing it with others.
     const reducers = dice.pick([4, 1]);
     story.startJob({ app: 'invertedIndex', lengths, reducers, workers: 4 });
     const chosen = dice.pick(story.workers);

@@ -10,11 +10,12 @@ export default defineScenario({
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;
-    // Unequal tasks: equal ones are given to the same workers again, who still know them.
+    // Vary the task sizes. Equal tasks would go to the same workers again, whose cached results
+    // would hide the rerun.
     const lengths = Array.from({ length: 12 }, () => dice.integer(50, 600));
     story.startJob({ lengths, reducers: 4, workers: 3 });
     story.witness('restart', await story.untilDone());
-    // Time to write the journal.
+    // Give the coordinator time to write its journal.
     await story.sleep(500);
     const down = dice.integer(5, 1000);
     nemesis.crash(COORDINATOR, { for: down });

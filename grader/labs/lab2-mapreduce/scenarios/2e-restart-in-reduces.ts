@@ -10,7 +10,8 @@ export default defineScenario({
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;
-    // Unequal tasks: equal ones are given to the same workers again, who still know them.
+    // Vary the task sizes. Equal tasks would go to the same workers again, whose cached results
+    // would hide the rerun.
     const lengths = Array.from({ length: 12 }, () => dice.integer(50, 600));
     let reduced = 0;
     story.onProbe('reduced', () => void reduced++);

@@ -16,7 +16,7 @@ import {
   restartAgainAndAgain,
 } from '#kit/wide';
 
-/** Any job, on a bad network; the coordinator crashes after each kind of message and save. */
+/** Runs a random job on a lossy network, with coordinator crashes after its messages and saves. */
 async function runWideJob(story: MapReduceStory): Promise<void> {
   const { dice, nemesis } = story;
   nemesis.setDials({ loss: dice.between(0, 0.1), duplication: dice.between(0, 0.1) });
@@ -33,7 +33,7 @@ async function runWideJob(story: MapReduceStory): Promise<void> {
   await harassJob(story, story.workers, busy);
 }
 
-/** The last of them has more restarts than a program may have thought possible. */
+/** The last seed restarts the coordinator over 128 times, to catch a hard-coded limit. */
 const SEEDS = 31;
 
 async function restartCoordinatorOften(story: MapReduceStory): Promise<void> {
@@ -51,7 +51,7 @@ export default defineScenario({
   shape: 'swarm',
   seeds: SEEDS,
   witnesses: { twice: 'the coordinator crashed twice while the job ran' },
-  // 2a-any-text judges the order of awkward keys.
+  // 2a-any-text already tests the sort order of edge-case keys.
   ignoredRules: ['sorted-by-key'],
   options: { forgivesForm: true },
   async run(story) {
@@ -78,7 +78,7 @@ export default defineScenario({
     const [from, until] = [story.now(), story.now() + busy];
     const coordinator = { victims: [COORDINATOR], from, until, gap, down: [10, 400] } as const;
     const victims = story.workers.slice(1);
-    // The workers live long enough to show whether a restarted coordinator trusts them.
+    // Crash workers later, to see first whether a restarted coordinator reuses their output.
     const workers = { victims, from: from + busy / 2, until, gap: [400, 1500] } as const;
     for (const [name, storm] of Object.entries({ coordinator, workers }))
       nemesis.schedulePlan(

@@ -1,4 +1,4 @@
-/** Checks what a program hands to `files` and `job`: the error then names the program's line. */
+/** Validates the arguments to `files` and `job` methods, so errors point to the student's code. */
 
 const describeType = (value: unknown): string =>
   value === null ? 'null' : Array.isArray(value) ? 'an array' : typeof value;
@@ -10,7 +10,7 @@ export function assertTexts(call: string, args: Readonly<Record<string, unknown>
       throw new TypeError(`${call} wants a string for \`${name}\`, not ${describeType(value)}`);
 }
 
-/** @throws TypeError */
+/** @throws TypeError if `values` is not an array */
 export function assertValues(values: unknown): void {
   if (!Array.isArray(values))
     throw new TypeError(`job.reduce wants an array for \`values\`, not ${describeType(values)}`);

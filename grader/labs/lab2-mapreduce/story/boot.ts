@@ -6,14 +6,14 @@ import type { InputTexts } from './sequential.ts';
 import { simulatedApps, type SimulatedAppName } from './simulated-apps.ts';
 import { createSimulatedJob } from './simulated-job.ts';
 
-/** The job as its file system knows it: what the rules compare the output with. */
+/** The job's definition, from which the rules compute the expected output. */
 export type JobOptions = {
   readonly app: SimulatedAppName;
   readonly inputs: InputTexts;
   readonly reducers: number;
 };
 
-/** What a scenario says of a node. */
+/** A node's role and its settings. */
 export type NodeOptions =
   | ({ readonly role: 'files' } & JobOptions)
   | {

@@ -1,18 +1,18 @@
-/** The shared file system of a simulated world: a node that never fails, and what workers call. */
+/** The simulated shared file system: a server node that never fails, and the workers' client. */
 import type { Env, LifeHandle, Millis, NodeApi, NodeId, Plain } from '#harness';
 import type { FileName, Files } from '../../../../labs/lab2-mapreduce/types.ts';
 import { assertTexts } from './assert-arguments.ts';
 
 export const FILE_STORE: NodeId = 'files';
-/** ms until a worker asks the store again. */
+/** How long a worker waits for the file store before retrying. */
 const ASK_AGAIN: Millis = 200;
 
-/** What a name points to. Renaming a file moves it, and whoever writes goes on writing into it. */
+/** A file's contents. As with an inode, writes in progress continue after a rename. */
 type OpenFile = { text: string; readonly writers: Map<string, NodeId> };
-/** Every operation has an id, and is executed once, however often it is asked for. */
+/** Each operation has a unique ID, so that the store executes it only once despite retries. */
 type Operation = { readonly operation: string };
 
-/** The first part of a write empties the file. */
+/** One half of a write. The first half truncates the file. */
 export type WritePart = Operation & {
   readonly name: FileName;
   readonly write: string;
@@ -27,13 +27,13 @@ export interface FileProtocol {
   RenameFile(args: Operation & { readonly from: FileName; readonly to: FileName }): boolean;
 }
 
-/** The request to write half of a file, if a message is one. */
+/** Returns the arguments of a `WriteFile` request, or undefined for any other message. */
 export function parseWrite(message: Plain): WritePart | undefined {
   const { kind, method, args } = (message ?? {}) as { [name: string]: unknown };
   return kind === 'rpc' && method === 'WriteFile' ? (args as WritePart) : undefined;
 }
 
-/** The request to rename a file, if a message is one. */
+/** Returns the arguments of a `RenameFile` request, or undefined for any other message. */
 export function parseRename(
   message: Plain,
 ): (Operation & { from: FileName; to: FileName }) | undefined {
@@ -41,15 +41,15 @@ export function parseRename(
   return kind === 'rpc' && method === 'RenameFile' ? (args as never) : undefined;
 }
 
-/** What is told to the rules whenever an output file changes. */
+/** The data that the rules receive whenever an output file changes. */
 export type OutputChange = {
   readonly name: FileName;
   readonly text: string;
-  /** The nodes that are still writing into it. */
+  /** The nodes that are still writing to the file. */
   readonly writers: readonly NodeId[];
   readonly by: NodeId;
   readonly how: 'write' | 'rename';
-  /** The name that it had before. */
+  /** The file's previous name for a rename, or null for a write. */
   readonly from: FileName | null;
 };
 
@@ -125,7 +125,7 @@ export function serveFiles(
   return {};
 }
 
-/** The file system as a worker sees it: it asks until it is answered. */
+/** Creates a worker's `files` object, which retries each request until it gets a reply. */
 export function createFiles(env: Env<FileProtocol>, life: LifeHandle): Files {
   let operations = 0;
   const nextId = (): string => `${life.node}.${life.life}.${operations++}`;

@@ -1,4 +1,4 @@
-/** The state in question is what the blamed node last heard about a task. */
+/** Picks the state to show in a failure report: the blamed node's latest messages about a task. */
 import { canonical, describeMessage, type Plain } from '#harness';
 import type {
   FailedRun,
@@ -9,7 +9,7 @@ import type {
 import { isFields } from '../../../kit/values.ts';
 import { FILE_STORE } from './file-store.ts';
 
-/** The protocol is the student's. The method and the single values of a request name its task. */
+/** The student defines the protocol, so identify a task by its method and primitive arguments. */
 function nameTask({ event, request }: LinkedEvent): string | undefined {
   if (event.type !== 'deliver' || event.from === FILE_STORE) return undefined;
   const message = request?.message ?? event.message;

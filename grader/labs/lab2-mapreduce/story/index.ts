@@ -1,4 +1,4 @@
-/** The vocabulary of Lab 2's scenarios. */
+/** The API that Lab 2's scenarios import from `#kit/lab2`. */
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
 import { lab2Rules } from '../rules/index.ts';
@@ -27,7 +27,7 @@ export { dealIntoFiles, drawJob, drawPairLines, runLargeJob } from './wide-jobs.
 /** Enough for a program that polls every few milliseconds while it waits out a long timeout. */
 const LIMITS = { events: 600_000 };
 
-/** Checks the shape of a scenario, and gives its story the words of a job. */
+/** Defines a Lab 2 scenario, whose `run` receives a `MapReduceStory`. */
 export const defineScenario = createDefineScenario<MapReduceStory>({ limits: LIMITS });
 
 export const kit: LabKit = {

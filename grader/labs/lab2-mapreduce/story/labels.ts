@@ -23,7 +23,7 @@ const parseCall = (message: Plain): Call | undefined =>
 
 type FileArgs = { readonly [M in keyof FileProtocol]: Parameters<FileProtocol[M]>[0] };
 
-/** Of the files' own messages; what the other nodes say is the student's to name. */
+/** Labels a request to the file store. Returns undefined for the student's own RPCs. */
 function describeFileCall({ method, args }: Call): string | undefined {
   switch (method as keyof FileProtocol) {
     case 'ReadFile':
@@ -73,10 +73,10 @@ export const labels: TimelineLabels = guardLabels({
   describeProbe,
 });
 
-/** Longer arguments say too much of one run to be found again in another. */
+/** Longer arguments are left out of message names, because they rarely match between runs. */
 const MAX_NAMED_ARGS = 40;
 
-/** `Map {"map":3}`, and the reply by the same name, whatever number the call has. */
+/** Names a request and its reply by content, as in `Map {"map":3}`, instead of by call number. */
 export function createMessageNamer(): NameMessage {
   const calls = new Map<number, string>();
   return (message, from, to) => {

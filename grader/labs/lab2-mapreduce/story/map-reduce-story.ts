@@ -15,9 +15,9 @@ export const COORDINATOR: NodeId = 'coordinator';
 export type JobSetup = {
   /** Such as 'wordCount', which lowercases words, 'invertedIndex' or 'sort'. See apps.ts. */
   readonly app?: SimulatedAppName;
-  /** How many characters each input file has; the words are drawn. */
+  /** The approximate length of each input file, in characters. The files contain random words. */
   readonly lengths?: readonly number[];
-  /** Or the texts themselves, by file name. */
+  /** The contents of the input files, by name. Overrides `lengths`. */
   readonly inputs?: InputTexts;
   readonly reducers?: number;
   readonly workers?: number;
@@ -26,7 +26,7 @@ export type JobSetup = {
 /** A map task that a worker has begun. */
 export type MapRun = { readonly node: NodeId; readonly input: string; isEnded: boolean };
 
-/** Lab 2's stories: one job, a coordinator, and workers with a file system that never fails. */
+/** The scenario API for Lab 2: one job, a coordinator, workers and a reliable file system. */
 export class MapReduceStory extends Story {
   readonly #program: NodeProgram;
   readonly #outputs = new Map<string, string>();
@@ -60,7 +60,7 @@ export class MapReduceStory extends Story {
     });
   }
 
-  /** Asked in every life of the coordinator: a crash leaves the question without an answer. */
+  /** Called each time the coordinator starts, because a crash loses the pending call. */
   async #awaitJob(): Promise<void> {
     await this.world.invoke(COORDINATOR, 'finished' satisfies keyof Application);
     this.isDone = true;
@@ -142,7 +142,7 @@ export class MapReduceStory extends Story {
     return this.untilOrDone(() => this.mapRuns.length > 0);
   }
 
-  /** The first map task has begun, and the job is not done. */
+  /** Whether the first map task has begun and the job isn't done yet. */
   get isRunning(): boolean {
     return this.mapRuns.length > 0 && !this.isDone;
   }

@@ -1,4 +1,4 @@
-/** What the output of a job must be: that of one machine which does everything in order. */
+/** Computes a job's expected output by running it sequentially. */
 import type { App } from '../../../../labs/lab2-mapreduce/apps.ts';
 import { outputName, type FileName, type Value } from '../../../../labs/lab2-mapreduce/types.ts';
 

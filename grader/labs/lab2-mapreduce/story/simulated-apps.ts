@@ -1,4 +1,4 @@
-/** The applications of simulated jobs: the given ones, and one that emits any pairs. */
+/** The applications for simulated jobs: the given ones, plus one that emits arbitrary pairs. */
 import { apps, hash, type App } from '../../../../labs/lab2-mapreduce/apps.ts';
 import type { Pair } from '../../../../labs/lab2-mapreduce/types.ts';
 

@@ -1,17 +1,17 @@
-/** A job on a simulated worker: what it computes is real, the time that it takes is the world's. */
+/** A simulated worker's `job` object. It computes real results and charges simulated CPU time. */
 import type { Env, LifeHandle, Millis } from '#harness';
 import type { App } from '../../../../labs/lab2-mapreduce/apps.ts';
 import type { Job, Key, Plan, Value } from '../../../../labs/lab2-mapreduce/types.ts';
 import { assertTexts, assertValues } from './assert-arguments.ts';
 
-/** ms of processor time for each character of an input, and for each value that is reduced. */
+/** The CPU time in ms for each input character mapped, and for each value reduced. */
 export const COST = { character: 0.5, value: 4 } as const;
-/** ms: a worker that computes lets its other events in so often, however slow it is. */
+/** How often a busy worker yields to handle other events. */
 const SLICE: Millis = 10;
 
 /**
- * Takes so much processor time, in slices that last 10 ms on a slow node too: a worker that is slow
- * still answers, and only one that is dead is silent.
+ * Uses `total` ms of CPU time, yielding about every 10 ms even on a slow node. A slow worker
+ * therefore still answers messages, which distinguishes it from a dead one.
  */
 async function occupy(env: Env, total: Millis): Promise<void> {
   for (let left = total, slice = 1; left > 0;) {

@@ -4,7 +4,7 @@ import type { NodeOptions } from './boot.ts';
 
 type Files = readonly (readonly [name: string, text: string])[];
 
-/** The same job with other files, or other reduce tasks, as every node knows it. */
+/** Replaces the input files and the number of reduce tasks in every node's role. */
 function changeJob(roles: NodeRoles, files: Files, reducers: number): NodeRoles {
   const change = (role: NodeOptions): object =>
     role.role === 'files'
@@ -18,7 +18,7 @@ function changeJob(roles: NodeRoles, files: Files, reducers: number): NodeRoles 
   );
 }
 
-/** The text without its first or its last words: half of them at first, and then one. */
+/** Returns shorter versions of a text, with half the words or one word cut from either end. */
 function shortenText(text: string): readonly string[] {
   const words = text.split(/(?<=\s)/);
   const half = Math.ceil(words.length / 2);
@@ -28,7 +28,7 @@ function shortenText(text: string): readonly string[] {
     : cuts.flatMap((count) => [words.slice(count).join(''), words.slice(0, -count).join('')]);
 }
 
-/** Fewer files, shorter ones, and fewer reduce tasks: what a reader has to follow is the job. */
+/** Proposes simpler jobs to the shrinker: fewer files, fewer reduce tasks, or shorter files. */
 export function proposeSmallerJobs(roles: NodeRoles): readonly NodeRoles[] {
   const options = [...roles.values()] as unknown as readonly NodeOptions[];
   const job = options.find((role) => role.role === 'files');

@@ -1,4 +1,4 @@
-/** Faults that follow a job, whatever protocol its nodes speak. */
+/** Faults that react to a job's progress, and work with any protocol. */
 import type { Intervention, Millis, NodeId } from '#harness';
 import { kindOfMessage } from '../../../kit/wide/event-kinds.ts';
 import {
@@ -15,12 +15,12 @@ import {
 import { FILE_STORE, parseWrite } from './file-store.ts';
 import { COORDINATOR, type MapReduceStory } from './map-reduce-story.ts';
 
-/** Bounds the losses if a protocol's data is mistaken for kinds of messages. */
+/** Caps the losses in case `kindOfMessage` mistakes a protocol's data for many different kinds. */
 const MAX_KINDS_LOST = 3;
 
 /**
- * Drops one message of each kind, in each direction and in each phase of a job with `maps` map
- * tasks. The losses stay armed however late a phase begins.
+ * Drops up to one message of each kind, in each direction and in each phase of a job with `maps`
+ * map tasks. There is no time limit, so a phase that begins late is still affected.
  */
 export function loseEachKindOfMessage(story: MapReduceStory, maps: number): Intervention {
   const lostKinds = new Map<string, Set<string>>();
@@ -38,15 +38,15 @@ export function loseEachKindOfMessage(story: MapReduceStory, maps: number): Inte
 }
 
 /**
- * Until the job has run for so many ms, or is done: crashes, pauses and silence after each kind
- * of message and save, one slow worker, and late copies of all messages.
+ * Injects crashes, pauses and partitions after each kind of message and save, slows down one
+ * worker, and delivers late duplicates. Returns once the job has run for `busy` ms or is done.
  */
 export async function harassJob(
   story: MapReduceStory,
   victims: readonly NodeId[],
   busy: Millis,
 ): Promise<void> {
-  // The rules about time begin when all nodes have started.
+  // Let all nodes start first, because the timing rules apply only after that.
   await story.sleep(0.01);
   const run = followRun(story);
   const { dice } = run;
@@ -54,7 +54,7 @@ export async function harassJob(
   strikeAfterEachKind(run, options);
   restartAtAnyMoment(run, { ...options, max: 4 });
   const copies = keepLateCopies(run, { late: [5, busy], originals: 0.3, max: 60 });
-  // An old message does most harm when its sender or its task has changed.
+  // A stale message does the most harm once its sender has restarted or its task has ended.
   run.on('start', () => run.soon(500, () => copies.release(dice.integer(0, 8))));
   run.on('probe', ({ name }) => name === 'output' && run.soon(20, () => copies.release(2)));
   const factor = Math.round(drawDuration(dice, 1, 50));
@@ -77,12 +77,12 @@ export function crashDuringWrite(story: MapReduceStory): void {
   });
 }
 
-/** A program that asks very often, or pauses for a minute, gets fewer blows. */
+/** Stop early if the program polls very often, or doesn't retry the task for a minute. */
 const MAX_STRIKING = { lull: 60_000, events: 200_000 } as const;
 
 /**
- * Starts a job in which one task strikes down each worker that begins it. By `death`, all but one
- * of many workers are lost. By `crash`, the only worker restarts more than a hundred times.
+ * Starts a job in which one task crashes each worker that begins it. With `death`, all but one of
+ * many workers crash permanently. With `crash`, the only worker restarts over a hundred times.
  */
 export async function strikeOneTask(
   story: MapReduceStory,

@@ -1,4 +1,4 @@
-/** Jobs of every shape that the contract allows, with awkward keys, values and file names. */
+/** Generates jobs of all legal shapes, with edge-case keys, values and file names. */
 import type { Dice } from '#harness';
 import type { Story } from '../../../kit/story.ts';
 import {
@@ -11,14 +11,14 @@ import type { JobSetup, MapReduceStory } from './map-reduce-story.ts';
 import type { InputTexts } from './sequential.ts';
 import { drawText } from './texts.ts';
 
-/** An output file has one line for each key, and `=` ends a key in the input of `pairs`. */
+/** Excludes newlines, which end an output line, and `=`, which ends a key in the `pairs` input. */
 const IN_A_LINE = { isAllowed: (text: string): boolean => !/[\n=]/.test(text) };
-/** Plain data has no field `__proto__`, and the file system is told its files as plain data. */
+/** File names become keys in plain data, which can't have a `__proto__` field. */
 const FILE_NAMES = {
   isAllowed: (name: string): boolean => name !== '' && name !== '__proto__' && !name.includes('\n'),
 };
 
-/** Lines `key=value`: up to three for each of so many keys, and some lines twice. */
+/** Returns shuffled `key=value` lines: one to three for each key, plus some duplicates. */
 export function drawPairLines(dice: Dice, keys: number): string[] {
   const lines = drawKeys(dice, keys, IN_A_LINE).flatMap((key) =>
     Array.from({ length: dice.integer(1, 3) }, () => `${key}=${drawValue(dice, IN_A_LINE)}`),
@@ -26,7 +26,7 @@ export function drawPairLines(dice: Dice, keys: number): string[] {
   return dice.shuffled([...lines, ...lines.filter(() => dice.chance(0.2))]);
 }
 
-/** Deals lines out to so many files, of which some may stay empty. */
+/** Distributes lines randomly over `files` input files, some of which may stay empty. */
 export function dealIntoFiles(dice: Dice, lines: readonly string[], files: number): InputTexts {
   const names = dice.chance(0.3)
     ? drawKeys(dice, files, FILE_NAMES)
@@ -39,7 +39,7 @@ export function dealIntoFiles(dice: Dice, lines: readonly string[], files: numbe
 function drawShape(dice: Dice, seed: number): Record<'files' | 'reducers' | 'workers', number> {
   const many = (): number => dice.integer(12, 14);
   if (seed % 10 === 3) return { files: many(), reducers: many(), workers: 12 };
-  // Each reduce task fetches from each map task, so their product decides what a run costs.
+  // A run's cost grows with map tasks times reduce tasks, so use one reduce task with many files.
   if (seed % 10 === 6)
     return { files: dice.integer(102, 130), reducers: 1, workers: dice.integer(1, 2) };
   return { files: dice.integer(1, 12), reducers: dice.integer(1, 8), workers: dice.integer(1, 4) };
@@ -56,13 +56,13 @@ export async function runLargeJob(story: MapReduceStory, job: JobSetup): Promise
   await story.finishJob();
 }
 
-/** Sometimes one file, one reduce task or one worker; in some seeds more than ten, or a hundred. */
+/** Returns a random job. Some seeds have a dozen workers and reduce tasks, or over 100 files. */
 export function drawJob({ dice, seed }: Pick<Story, 'dice' | 'seed'>): JobSetup {
   const { files, reducers, workers } = drawShape(dice, seedNumber({ seed }));
   const app = dice.pick(['pairs', 'pairs', 'wordCount', 'invertedIndex', 'grep', 'sort'] as const);
   const words = app === 'pairs' ? [] : drawText(dice, dice.integer(200, 1500)).split('\n');
   const lines = [...drawPairLines(dice, dice.integer(5, app === 'pairs' ? 50 : 12)), ...words];
-  // In a large job, every file has a pair that can be missed.
+  // In a large job, add a line to every file so that skipping a file can change the output.
   const inputs = Object.entries(dealIntoFiles(dice, lines, files)).map(([name, text], i) => [
     name,
     files > 11 ? `${text}\nthe=${i}` : text,
