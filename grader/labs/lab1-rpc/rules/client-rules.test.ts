@@ -6,7 +6,7 @@ const refused = { status: 'refused', reason: 'no-such-method' };
 const unknown = { status: 'unknown' };
 
 describe('own-reply', () => {
-  test('a call that settles with the reply to another is told', () => {
+  test('reports a call that returns the reply to a different call', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1').call('c1', 'm2');
     run.deliver(run.request('m1'));
     run.request('m2');
@@ -22,7 +22,7 @@ describe('own-reply', () => {
     ]);
   });
 
-  test('a reply that comes late, to an older try under another id, is its own', () => {
+  test('accepts a late reply to an earlier attempt with a different ID', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     const first = run.request('m1', 'try-1');
     run.at(300).request('m1', 'try-2');
@@ -32,7 +32,7 @@ describe('own-reply', () => {
     expect(run.brokenRules).not.toContain('own-reply');
   });
 
-  test('where two calls share an id, the value tells whose reply it was', () => {
+  test('matches a reply by its value if two calls share an ID', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1').call('c1', 'm2');
     run.deliver(run.request('m1', 'x'));
     run.request('m2', 'x');
@@ -45,13 +45,13 @@ describe('own-reply', () => {
 });
 
 describe('ends-by-deadline', () => {
-  test('a call that is open after its deadline is told', () => {
+  test('reports a call that is still pending after its deadline', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1', { within: 1000 });
     run.request('m1');
     expect(run.at(1006).brokenRules).toEqual(['ends-by-deadline']);
   });
 
-  test('a call that its node could not end, for it was paused, is not', () => {
+  test('allows a call to end late if its node was paused', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1', { within: 1000 });
     run.request('m1');
     run.at(900).emit({ type: 'pause', node: 'c1' });
@@ -60,7 +60,7 @@ describe('ends-by-deadline', () => {
     expect(run.finishAt(9000)).toEqual([]);
   });
 
-  test('a call of a life that has ended is not', () => {
+  test('ignores a call whose node has crashed', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1', { within: 1000 });
     run.request('m1');
     run.at(900).crash('c1');
@@ -69,25 +69,25 @@ describe('ends-by-deadline', () => {
 });
 
 describe('honest-outcome', () => {
-  test('refused, without a refusal', () => {
+  test('reports `refused` if no refusal arrived', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     run.request('m1');
     expect(run.at(10).returnOutcome('m1', refused).brokenRules).toEqual(['honest-outcome']);
   });
 
-  test('unknown, before the deadline', () => {
+  test('reports `unknown` before the deadline', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1', { within: 1000 });
     run.request('m1');
     expect(run.at(900).returnOutcome('m1', unknown).brokenRules).toEqual(['honest-outcome']);
   });
 
-  test('unknown, though the answer was there', () => {
+  test('reports `unknown` after a reply has arrived', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1', { within: 1000 });
     run.answerCall('m1');
     expect(run.at(1000).returnOutcome('m1', unknown).brokenRules).toEqual(['honest-outcome']);
   });
 
-  test('a refusal that came, and an answer of the very instant of the deadline, are honest', () => {
+  test('accepts a real refusal, and `unknown` if the reply arrives exactly at the deadline', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1', { method: 'closeAccount' });
     run.call('c1', 'm2', { within: 1000 }).deliver(run.request('m1'));
     run.deliver(run.refuse('m1')).returnOutcome('m1', refused);
@@ -99,27 +99,27 @@ describe('honest-outcome', () => {
 });
 
 describe('keeps-trying', () => {
-  test('a client that falls silent for more than two seconds is told', () => {
+  test('reports a client that sends nothing for more than two seconds', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     run.request('m1');
     run.at(500).request('m1');
     expect(run.at(2510).brokenRules).toEqual(['keeps-trying']);
   });
 
-  test('a call that is asked of another server is told, and where its requests went', () => {
+  test('reports requests sent to the wrong server, and names that server', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     run.request('m1', 'r', 'c2');
     run.at(1000).request('m1', 'r', 'c2');
     expect(run.at(2010).violations[0]?.text).toMatch(/ Its requests went to c2\.$/);
   });
 
-  test('a first request that is never sent is told', () => {
+  test('reports a call that never sends a request', () => {
     expect(new HandWrittenBankRun().call('c1', 'm1').at(2010).brokenRules).toEqual([
       'keeps-trying',
     ]);
   });
 
-  test('notes count, and so do two seconds to the dot, and a pause of its node', () => {
+  test('counts notes, allows a gap of exactly two seconds, and excludes time spent paused', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     run.send('c1', 'bank', { kind: 'note', extra: 'hello' });
     run.at(2000).request('m1');
@@ -133,7 +133,7 @@ describe('keeps-trying', () => {
 });
 
 describe('quiet-after-end', () => {
-  test('a request that follows the end of its call is told', () => {
+  test('reports a request sent after its call has ended', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     run
       .returnOutcome('m1', okOutcome(run.answerCall('m1')))
@@ -142,7 +142,7 @@ describe('quiet-after-end', () => {
     expect(run.brokenRules).toEqual(['quiet-after-end']);
   });
 
-  test('a note may follow, and a request of another call', () => {
+  test('allows notes, and requests for other calls, after a call has ended', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1').call('c1', 'm2');
     run
       .returnOutcome('m1', okOutcome(run.answerCall('m1')))
@@ -159,7 +159,7 @@ describe('answers-eventually', () => {
     return run;
   };
 
-  test('a call that four seconds of calm leave open is told', () => {
+  test('reports a call that is still pending after four seconds without faults', () => {
     const run = askAgain(new HandWrittenBankRun().call('c1', 'm1'), 2000).calm();
     expect(askAgain(run, 5999 - 999).brokenRules).toEqual([]);
     expect(askAgain(run, 6000).brokenRules).toEqual(['answers-eventually']);
@@ -170,7 +170,7 @@ describe('answers-eventually', () => {
     return [node, text];
   };
 
-  test('it is told of the server when requests came to it, and of the client when none did', () => {
+  test('blames the server if requests reached it, and otherwise the client', () => {
     const silent = new HandWrittenBankRun().call('c1', 'm1').calm();
     for (const at of [1000, 2000, 3000]) silent.at(at).deliver(silent.request('m1'));
     silent.finishAt(4000);
@@ -183,7 +183,7 @@ describe('answers-eventually', () => {
     expect(blame(askAgain(new HandWrittenBankRun().call('c1', 'm1').calm(), 4000))[0]).toBe('c1');
   });
 
-  test('a client that had its answer, and goes on asking, is to blame itself', () => {
+  test('blames a client that keeps retrying after its reply has arrived', () => {
     const deaf = new HandWrittenBankRun().call('c1', 'm1');
     deaf.answerCall('m1');
     deaf.at(1000).calm();
@@ -192,7 +192,7 @@ describe('answers-eventually', () => {
     expect(blame(deaf)[0]).toBe('c1');
   });
 
-  test('while the server is down, a fault goes on or something is lost, nothing is owed', () => {
+  test('requires no answer while the server is down, a fault is active or messages are lost', () => {
     const down = new HandWrittenBankRun().crash('bank').call('c1', 'm1').calm();
     expect(askAgain(down, 9000).brokenRules).toEqual([]);
     const fault = {
@@ -212,7 +212,7 @@ describe('answers-eventually', () => {
   });
 });
 
-describe('the crowd', () => {
+describe('many clients retrying at once', () => {
   const crowd = (pauses: (i: number) => readonly number[]): readonly string[] => {
     const run = new HandWrittenBankRun({ silenceUntil: 9000 });
     const tries = Array.from({ length: 20 }, (_, i) => {
@@ -225,7 +225,7 @@ describe('the crowd', () => {
     return run.at(9001).brokenRules;
   };
 
-  test('backs-off: pauses that do not grow are told, and so are too many tries', () => {
+  test('backs-off: reports constant pauses, and too many retries', () => {
     expect(crowd((i) => Array.from({ length: 16 }, () => 450 + 5 * i))).toEqual(['backs-off']);
     const many = Array.from({ length: 41 }, (_, n) => 20 * 1.1 ** n);
     expect(crowd((i) => many.map((pause) => Math.min(pause * (1 + i / 100), 400)))).toContain(
@@ -233,11 +233,11 @@ describe('the crowd', () => {
     );
   });
 
-  test('adds-jitter: growing pauses without jitter are told', () => {
+  test('adds-jitter: reports backoff without jitter', () => {
     expect(crowd(() => [100, 200, 400, 800, 1600, 1900, 1900, 1900])).toEqual(['adds-jitter']);
   });
 
-  test('growing pauses with a little jitter are right', () => {
+  test('accepts backoff with a little jitter', () => {
     expect(
       crowd((i) =>
         [100, 200, 400, 800, 1600, 1900, 1900, 1900].map((pause) => pause * (0.8 + i / 100)),

@@ -8,13 +8,13 @@ const trying = (run: HandWrittenBankRun, until: number): HandWrittenBankRun => {
 };
 
 describe('intent-before-request', () => {
-  test('a request that leaves before anything was saved is told', () => {
+  test('reports a request sent before its intent was saved', () => {
     const run = new HandWrittenBankRun().intend('c1', 'm1');
     run.request('m1');
     expect(run.brokenRules).toEqual(['intent-before-request']);
   });
 
-  test('a request that the next life sends, after a torn save that was kept, is right', () => {
+  test('accepts a request after a restart if the interrupted save reached the disk', () => {
     const run = new HandWrittenBankRun().intend('c1', 'm1');
     run.emit({ type: 'torn', node: 'c1', life: 1, save: 0, cells: { memory: ['m1'] }, kept: true });
     run.crash('c1').start('c1').request('m1');
@@ -23,12 +23,12 @@ describe('intent-before-request', () => {
 });
 
 describe('intent-is-kept', () => {
-  test('an intent that four seconds of calm leave undone is told', () => {
+  test('reports an intent that is not executed after four seconds without faults', () => {
     const run = new HandWrittenBankRun().intendAndSave('c1', 'm1').crash('c1').start('c1').calm();
     expect(trying(run, 4002).brokenRules).toEqual(['intent-is-kept']);
   });
 
-  test('an intent that was forgotten before it was done is owed still', () => {
+  test('requires a forgotten intent to be executed anyway', () => {
     const dropped = new HandWrittenBankRun().intendAndSave('c1', 'm1').forget('m1').calm();
     expect(dropped.finishAt(9000)).toEqual(['intent-is-kept']);
     const made = new HandWrittenBankRun()
@@ -41,7 +41,7 @@ describe('intent-is-kept', () => {
     expect(made.finishAt(9000)).toEqual([]);
   });
 
-  test('an intent that was done, or never promised, is not', () => {
+  test('does not report an intent that was executed, or was never accepted', () => {
     const done = new HandWrittenBankRun().intendAndSave('c1', 'm1').calm();
     done.answerCall('m1');
     expect(done.finishAt(9000)).toEqual([]);
@@ -50,7 +50,7 @@ describe('intent-is-kept', () => {
     ).toEqual([]);
   });
 
-  test('a life that forgets an intent breaks this rule; one that falls silent, another', () => {
+  test('reports an intent lost in a restart, but leaves stalled retries to keeps-trying', () => {
     const run = new HandWrittenBankRun()
       .intendAndSave('c1', 'm1')
       .at(10)
@@ -69,7 +69,7 @@ describe('intent-is-kept', () => {
   });
 });
 
-describe('quiet-after-end, of intents', () => {
+describe('quiet-after-end for intents', () => {
   const forgotten = (): HandWrittenBankRun => {
     const run = new HandWrittenBankRun().intendAndSave('c1', 'm1').forget('m1');
     run.answerCall('m1');
@@ -98,7 +98,7 @@ describe('outcome-is-kept', () => {
     return { run, value };
   };
 
-  test('another outcome in another life is told', () => {
+  test('reports a different outcome after a restart', () => {
     const { run } = runTwoOutcomes();
     expect(
       run.askOutcome('m1').returnKnownOutcome('m1', okOutcome({ receipt: 9, balance: 9 }))
@@ -106,12 +106,12 @@ describe('outcome-is-kept', () => {
     ).toContain('outcome-is-kept');
   });
 
-  test('an outcome that is not told again is told, though the server is down', () => {
+  test('requires the client to repeat an outcome even while the server is down', () => {
     const { run } = runTwoOutcomes();
     expect(run.crash('bank').askOutcome('m1').at(1100).brokenRules).toEqual(['outcome-is-kept']);
   });
 
-  test('the same outcome, in every life, is right', () => {
+  test('accepts the same outcome after every restart', () => {
     const { run, value } = runTwoOutcomes();
     expect(
       run
@@ -125,7 +125,7 @@ describe('outcome-is-kept', () => {
     ).toEqual([]);
   });
 
-  test('unknown is no outcome of an intent', () => {
+  test('rejects `unknown` as the outcome of an intent', () => {
     const run = new HandWrittenBankRun()
       .intendAndSave('c1', 'm1')
       .askOutcome('m1')
@@ -133,7 +133,7 @@ describe('outcome-is-kept', () => {
     expect(run.brokenRules).toEqual(['honest-outcome']);
   });
 
-  test('an outcome that was asked for is told in the end', () => {
+  test('requires `outcome` to return eventually', () => {
     const run = new HandWrittenBankRun().intendAndSave('c1', 'm1').askOutcome('m1').calm();
     run.answerCall('m1');
     expect(run.at(4002).brokenRules).toEqual(['answers-eventually']);
@@ -141,7 +141,7 @@ describe('outcome-is-kept', () => {
 });
 
 describe('quiet-after-end', () => {
-  test('a forgotten intent that a new life asks for again is told', () => {
+  test('reports a finished and forgotten intent that is retried after a restart', () => {
     const run = new HandWrittenBankRun().intendAndSave('c1', 'm1').askOutcome('m1');
     run
       .returnKnownOutcome('m1', okOutcome(run.answerCall('m1')))
@@ -160,11 +160,11 @@ describe('bounds-client-memory', () => {
     return run.save('c1', { memory: 'x'.repeat(memory) }).forget('m1');
   };
 
-  test('a memory that stays large for four seconds is told', () => {
+  test('reports a memory cell that stays large for four seconds', () => {
     expect(forgotten(3000).at(9000).brokenRules).toEqual(['bounds-client-memory']);
   });
 
-  test('a memory that is small in the end is right', () => {
+  test('accepts a memory cell that shrinks in time', () => {
     expect(
       forgotten(3000)
         .at(2000)

@@ -9,7 +9,7 @@ const altered = ({ message }: SentDatagram, fields: object): Plain => ({
 });
 
 describe('ignores-forgeries', () => {
-  test('a call that settles by a reply that the server did not send is told', () => {
+  test('reports a call that returns a forged reply', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     run.request('m1');
     const result = okOutcome({ receipt: 1, balance: 10 });
@@ -19,7 +19,7 @@ describe('ignores-forgeries', () => {
     expect(run.brokenRules).toEqual(['ignores-forgeries']);
   });
 
-  test('an entry that comes of an altered request is told', () => {
+  test('reports a ledger entry caused by an altered request', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     const sent = run.request('m1');
     run.deliver(
@@ -29,14 +29,14 @@ describe('ignores-forgeries', () => {
     expect(run.brokenRules).toContain('ignores-forgeries');
   });
 
-  test('a request that is carried to another bank is told', () => {
+  test('reports a bank that executes a request meant for a different bank', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1', { to: 'c2' });
     const { message } = run.request('m1', 'r-m1', 'c2');
     run.deliver(run.send('c1', 'bank', message, true)).executeDeposit('m1');
     expect(run.brokenRules).toContain('ignores-forgeries');
   });
 
-  test('altered copies beside a true one, a replay, and an added field have no effect', () => {
+  test('allows an ignored forgery, a replayed reply, and a request with an added field', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     const sent = run.request('m1');
     const again = run.request('m1');
@@ -63,7 +63,7 @@ describe('few-messages-and-bytes', () => {
     return run.finishAt(9000);
   };
 
-  test('three messages a call, or long ones, are too many', () => {
+  test('reports too many messages per call, and oversized messages', () => {
     expect(calls(3, { from: 1, to: 20, messages: 2.2, bytes: 999 })).toEqual([
       'few-messages-and-bytes',
     ]);
@@ -72,7 +72,7 @@ describe('few-messages-and-bytes', () => {
     ]);
   });
 
-  test('two messages a call are granted, and what calls cost that do not count', () => {
+  test('allows two messages per call, and ignores calls outside the budgeted range', () => {
     expect(calls(2, { from: 1, to: 20, messages: 2.2, bytes: 256 })).toEqual([]);
     expect(calls(4, { from: 21, to: 40, messages: 2.2, bytes: 256 })).toEqual([]);
   });

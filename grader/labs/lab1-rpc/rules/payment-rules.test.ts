@@ -37,26 +37,26 @@ const say = (run: HandWrittenBankRun, memo: string, value: Plain): HandWrittenBa
 };
 
 describe('paid-once', () => {
-  test('money that moves twice under one payment id is told first', () => {
+  test('reports a double payment before any other violation', () => {
     const run = pay(pay(puts(rent, rent), 'm1'), 'm2');
     expect(run.brokenRules[0]).toBe('paid-once');
     expect(run.violations[0]?.text).toMatch(/rent \(m2\), receipts 2 and 3/);
   });
 
-  test('a payment that vanishes from the books is told', () => {
+  test('reports a payment that disappears from the ledger', () => {
     const run = pay(puts(rent), 'm1').call('c1', 'm9');
     run.saveBooks({ ...run.booksAfterDeposit('m9'), payments: {} });
     expect(run.brokenRules).toEqual(['paid-once']);
   });
 
-  test('two payments of the same content under two ids are two payments', () => {
+  test('treats identical payments with different IDs as separate', () => {
     const water = { ...rent, payment: 'water' };
     expect(pay(pay(puts(rent, water), 'm1'), 'm2', water).brokenRules).toEqual([]);
   });
 });
 
 describe('put-is-idempotent', () => {
-  test('a conflict for an equal payment is told', () => {
+  test('reports `conflict` for an identical payment', () => {
     const run = say(pay(puts(rent, rent), 'm1'), 'm2', { status: 'conflict', receipt: 2 });
     expect(run.brokenRules).toEqual(['put-is-idempotent']);
     expect(run.violations[0]?.text).toBe(
@@ -65,14 +65,14 @@ describe('put-is-idempotent', () => {
     );
   });
 
-  test('another receipt than the first is told', () => {
+  test('reports a repeated payment that returns a different receipt', () => {
     const run = say(pay(puts(rent, rent), 'm1'), 'm2', { status: 'paid', receipt: 3 });
     expect(run.violations[0]?.text).toMatch(
       /is paid with receipt 2; bank returned paid with receipt 3/,
     );
   });
 
-  test('paid, for another payment under its id, is told', () => {
+  test('reports `paid` for a different payment with the same ID', () => {
     const run = say(pay(puts(rent, { ...rent, amount: 5 }), 'm1'), 'm2', {
       status: 'paid',
       receipt: 2,
@@ -84,7 +84,7 @@ describe('put-is-idempotent', () => {
     );
   });
 
-  test('a decline that is remembered is told when the payment is covered', () => {
+  test('reports a payment that is declined again although the funds are now there', () => {
     const dear = { ...rent, amount: 15 };
     const run = say(puts(dear, dear), 'm1', { status: 'declined', balance: 10 }).call('c1', 'm9');
     run.executeDeposit('m9');
@@ -94,7 +94,7 @@ describe('put-is-idempotent', () => {
     ]);
   });
 
-  test('the first receipt, a conflict, and a decline that is paid later are right', () => {
+  test('accepts a repeated receipt, a real conflict, and a declined payment that is later paid', () => {
     const dear = { ...rent, payment: 'car', amount: 15 };
     const run = pay(puts(rent, rent, { ...rent, to: 'carol' }, dear, dear), 'm1');
     say(say(run, 'm2', { status: 'paid', receipt: 2 }), 'm3', { status: 'conflict', receipt: 2 });

@@ -17,7 +17,7 @@ describe('backs-off in a long silence', () => {
   }
   const grown = (attempt: number): Millis => Math.min(1900, 100 * 2 ** attempt);
 
-  test('one pause of 0 after long ones is reported', () => {
+  test('reports a pause that drops to zero after long ones', () => {
     expect(breaksRule((attempt) => (attempt === 25 ? 0 : grown(attempt)))).toBe(true);
   });
 
@@ -25,7 +25,7 @@ describe('backs-off in a long silence', () => {
     expect(breaksRule((attempt) => (attempt > 20 ? 200 : grown(attempt)))).toBe(true);
   });
 
-  test('full jitter, which draws short pauses too, is legal', () => {
+  test('accepts full jitter, although some of its pauses are short', () => {
     const dice = createDice('full jitter', 'test');
     for (let i = 0; i < 5; i++)
       expect(breaksRule((attempt) => dice.uniform() * grown(attempt))).toBe(false);
@@ -39,13 +39,13 @@ describe('refusals', () => {
     return run.at(100).deliver(run.refuse('m1'));
   };
 
-  test('a request after a refusal has arrived is reported, but not one of that instant', () => {
+  test('reports a request sent after a refusal arrives, but not one sent at the same instant', () => {
     const [early, late] = [refused(), refused().at(400)];
     for (const run of [early, late]) run.request('m1');
     expect([early.brokenRules, late.brokenRules]).toEqual([[], ['quiet-after-end']]);
   });
 
-  test('a server may refuse a deposit only when nobody waits for it', () => {
+  test('a server may refuse a deposit only if the call is no longer pending', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1', { within: 50 }).call('c1', 'm2');
     for (const memo of ['m1', 'm2']) run.deliver(run.request(memo));
     run.at(50).returnOutcome('m1', { status: 'unknown' }).refuse('m1');

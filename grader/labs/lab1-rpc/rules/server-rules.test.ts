@@ -10,13 +10,13 @@ const asked = (memo = 'm1', id?: string): HandWrittenBankRun => {
 };
 
 describe('one-call-one-id', () => {
-  test('a second try under a second id is told', () => {
+  test('reports a retry with a different ID', () => {
     const run = asked();
     run.request('m1', 'other');
     expect(run.brokenRules).toEqual(['one-call-one-id']);
   });
 
-  test('a second try under the same id is right, also of an intent in the next life', () => {
+  test('accepts a retry with the same ID, including for an intent after a restart', () => {
     const run = new HandWrittenBankRun().intendAndSave('c1', 'm1');
     run.request('m1');
     run.request('m1');
@@ -26,19 +26,19 @@ describe('one-call-one-id', () => {
 });
 
 describe('one-id-one-call', () => {
-  test('an id of another client is told', () => {
+  test('reports an ID that two clients both use', () => {
     const run = asked('m1', 'x').call('c2', 'm2');
     run.request('m2', 'x');
     expect(run.brokenRules).toEqual(['one-id-one-call']);
   });
 
-  test('the lives of the node that uses its id again are said', () => {
+  test('mentions the restart if a node reuses an ID after one', () => {
     const run = asked('m1', 'x').crash('c1').start('c1').call('c1', 'm2');
     run.request('m2', 'x');
     expect(run.violations[0]?.text).toMatch(/have the same ID: x, before and after a restart\.$/);
   });
 
-  test('an id that two servers agreed on, each for itself, names one call for each', () => {
+  test('allows the same ID for calls to different servers', () => {
     const run = asked('m1', '1/1').call('c1', 'm2', { to: 'c2' });
     run.request('m2', '1/1', 'c2');
     expect(run.brokenRules).toEqual([]);
@@ -46,7 +46,7 @@ describe('one-id-one-call', () => {
 });
 
 describe('at-most-once', () => {
-  test('two entries of one call are told, with their receipts', () => {
+  test('reports two entries for one call, with their receipts', () => {
     const run = asked();
     run.executeDeposit('m1');
     run.at(500).deliver(run.request('m1'));
@@ -62,8 +62,8 @@ describe('at-most-once', () => {
   });
 
   test.each([
-    ['the request at which the bank began', 300, [2]],
-    ['each request that can be the cause, if none arrived just then', 10, [2, 3]],
+    ['the request that arrived as the execution began', 300, [2]],
+    ['every earlier retry, if none arrived as the execution began', 10, [2, 3]],
   ])('the proof cites %s', (_, think, numbers) => {
     const run = asked();
     run.executeDeposit('m1');
@@ -75,7 +75,7 @@ describe('at-most-once', () => {
     );
   });
 
-  test('a step that runs twice, and an entry that a crash undid, are no second entry', () => {
+  test('does not count unsaved executions, or an entry lost in a crash', () => {
     const run = asked();
     const value = { receipt: 1, balance: 10 };
     const cells = { books: run.booksAfterDeposit('m1') as never };
@@ -88,13 +88,13 @@ describe('at-most-once', () => {
 });
 
 describe('correct-result', () => {
-  test('an empty ok for a call that is in progress is told', () => {
+  test('reports an empty `ok` reply to a call that is still in progress', () => {
     const run = asked();
     run.reply('m1', null);
     expect(run.brokenRules).toContain('correct-result');
   });
 
-  test('the value of a step that was not the one saved is told', () => {
+  test('reports a value from an execution other than the saved one', () => {
     const run = asked();
     run.executeDeposit('m1');
     run.runStep('m1', { receipt: 2, balance: 20 }, 2);
@@ -116,14 +116,14 @@ describe('correct-result', () => {
 });
 
 describe('same-result', () => {
-  test('two answers to one call are told', () => {
+  test('reports two different results for one call', () => {
     const run = asked();
     run.reply('m1', run.executeDeposit('m1'));
     run.reply('m1', { receipt: 1, balance: 99 });
     expect(run.brokenRules).toEqual(['correct-result', 'same-result']);
   });
 
-  test('one answer, told by two lives to two tries, is right', () => {
+  test('accepts the same result before and after a restart', () => {
     const run = asked();
     const value = run.executeDeposit('m1');
     run.reply('m1', value);
@@ -136,14 +136,14 @@ describe('same-result', () => {
 });
 
 describe('saves-before-replying', () => {
-  test('a reply that leaves before its entry is on the disk is told', () => {
+  test('reports a reply sent before its entry is on disk', () => {
     const run = asked();
     run.runStep('m1', { receipt: 1, balance: 10 }, 1);
     run.reply('m1', { receipt: 1, balance: 10 });
     expect(run.brokenRules).toEqual(['saves-before-replying']);
   });
 
-  test('a memory that knows of a call, and books that do not, are told as such', () => {
+  test('explains that the entry was lost if the call ran before a restart', () => {
     const run = asked();
     const value = { receipt: 1, balance: 10 };
     run.runStep('m1', value, 1).crash('bank').at(500).start('bank').reply('m1', value);
@@ -151,7 +151,7 @@ describe('saves-before-replying', () => {
     expect(run.violations[0]?.text).toMatch(/before its restart, and the entry was lost/);
   });
 
-  test('two entries in one save, and replies after it, are right', () => {
+  test('accepts two replies after a single save of both entries', () => {
     const run = asked().call('c2', 'm2');
     run.deliver(run.request('m2'));
     const first = run.booksAfterDeposit('m1');
@@ -165,7 +165,7 @@ describe('saves-before-replying', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a save that a crash cut short and kept is as good', () => {
+  test('accepts an interrupted save that reached the disk', () => {
     const run = asked();
     const books = run.booksAfterDeposit('m1');
     run.runStep('m1', { receipt: 1, balance: 10 }, 1);
@@ -183,7 +183,7 @@ describe('saves-before-replying', () => {
 });
 
 describe('refused-is-final', () => {
-  test('an entry that follows a refusal is told, and a refusal that follows an entry', () => {
+  test('reports a call that is both refused and executed, in either order', () => {
     const run = asked();
     run.refuse('m1');
     run.executeDeposit('m1');
@@ -194,7 +194,7 @@ describe('refused-is-final', () => {
     expect(other.brokenRules).toEqual(['refused-is-final']);
   });
 
-  test('a call that is refused twice is refused', () => {
+  test('allows a call to be refused twice', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1', { method: 'closeAccount' });
     run.deliver(run.request('m1')).refuse('m1');
     run.refuse('m1');
@@ -203,7 +203,7 @@ describe('refused-is-final', () => {
 });
 
 describe('books-only-grow', () => {
-  test('an entry that another has replaced is told', () => {
+  test('reports an overwritten entry', () => {
     const run = asked().call('c2', 'm2');
     const before = run.books;
     run.executeDeposit('m1');
@@ -211,7 +211,7 @@ describe('books-only-grow', () => {
     expect(run.brokenRules).toEqual(['books-only-grow']);
   });
 
-  test('a receipt that is passed over, and books that are dropped, are told', () => {
+  test('reports a skipped receipt number, and a deleted ledger', () => {
     const run = asked();
     const { lastPage, ...books } = run.booksAfterDeposit('m1');
     run.saveBooks({
@@ -225,7 +225,7 @@ describe('books-only-grow', () => {
     expect(other.save('bank', { books: null }).brokenRules).toEqual(['books-only-grow']);
   });
 
-  test('a last page that has turned is right', () => {
+  test('allows old entries to drop out of `lastPage`', () => {
     const run = new HandWrittenBankRun();
     for (let i = 0; i < 300; i++) {
       run.call('c1', `m${i}`);
@@ -237,7 +237,7 @@ describe('books-only-grow', () => {
 });
 
 describe('nothing-invented', () => {
-  test('an entry that nobody asked for is told, and one of another server', () => {
+  test('reports an entry with no matching call, or whose call was for a different server', () => {
     const run = new HandWrittenBankRun();
     run.saveBooks(run.booksAfterDeposit('ghost'));
     expect(run.brokenRules).toEqual(['nothing-invented']);
@@ -246,21 +246,21 @@ describe('nothing-invented', () => {
     expect(other.brokenRules).toEqual(['nothing-invented']);
   });
 
-  test('an entry with other arguments than were asked for is told', () => {
+  test('reports an entry whose effect does not match the arguments of its call', () => {
     const run = asked();
     const books = run.booksAfterDeposit('m1');
     run.saveBooks({ ...books, balances: { alice: 11 } });
     expect(run.brokenRules).toContain('nothing-invented');
   });
 
-  test('a client that sends other arguments than it was given is told, and not the bank', () => {
+  test('blames the client, not the bank, if the client changed the arguments', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     run.send('c1', 'bank', { kind: 'request', id: 'r', method: 'deposit', args: { memo: 'm1' } });
     run.saveBooks({ ...run.booksAfterDeposit('m1'), balances: { alice: 11 } });
     expect(run.violations[0]).toMatchObject({ rule: 'nothing-invented', node: 'c1' });
   });
 
-  test('a transfer, an owner and a decline do what was asked', () => {
+  test('accepts a correct transfer, a declined transfer and a change of owner', () => {
     const run = asked();
     run.executeDeposit('m1');
     const transfer = { from: 'alice', to: 'bob', amount: 7 };
@@ -276,7 +276,7 @@ describe('nothing-invented', () => {
 });
 
 describe('money-is-conserved', () => {
-  test('money that comes from nowhere is told, once', () => {
+  test('reports an unexplained increase in the total only once', () => {
     const run = asked();
     run.executeDeposit('m1');
     run.call('c1', 'm2', { method: 'transfer', args: { from: 'alice', to: 'bob', amount: 7 } });
@@ -287,7 +287,7 @@ describe('money-is-conserved', () => {
     expect(run.violations.length).toBe(length);
   });
 
-  test('a deposit that an at-least-once server makes twice is deposited twice', () => {
+  test('counts a deposit twice if it was executed twice', () => {
     const run = asked();
     run.executeDeposit('m1');
     run.executeDeposit('m1');
@@ -304,7 +304,7 @@ describe('bounds-server-memory', () => {
     });
   };
 
-  test('a server may keep all results that may still be asked for, but not a thousand', () => {
+  test('allows a server to store 64 results, but not a thousand', () => {
     expect(memory(64).brokenRules).toEqual([]);
     expect(memory(1000).brokenRules).toEqual(['bounds-server-memory']);
   });

@@ -31,17 +31,17 @@ const wrong: readonly (readonly [unknown, string])[] = [
 ];
 
 describe('wire-format', () => {
-  test.each(right)('fits, here and in types.ts: %j', (message) => {
+  test.each(right)('both the grader and types.ts accept %j', (message) => {
     expect(wire.findSchemaError(message)).toBeUndefined();
     expect(types.isMessage(message)).toBe(true);
   });
 
-  test.each(wrong)('does not fit, here and in types.ts: %j', (message, path) => {
+  test.each(wrong)('both the grader and types.ts reject %j', (message, path) => {
     expect(wire.findSchemaError(message)?.path).toBe(path);
     expect(types.isMessage(message)).toBe(false);
   });
 
-  test('the numbers of types.ts are known here', () => {
+  test('the constants match those in types.ts', () => {
     expect([wire.DEADLINE, wire.MAX_SILENCE, wire.MAX_SPAN]).toEqual([
       types.DEADLINE,
       types.MAX_SILENCE,
@@ -49,14 +49,14 @@ describe('wire-format', () => {
     ]);
   });
 
-  test('a message of the lab that does not fit is told, with the path', () => {
+  test('reports a malformed message, with the path of the invalid field', () => {
     const run = new HandWrittenBankRun();
     run.send('c1', 'bank', { kind: 'request', id: 'r1', method: 'deposit' });
     expect(run.brokenRules).toEqual(['wire-format']);
     expect(run.violations[0]?.text).toContain('message.args');
   });
 
-  test('what a forger sends is no fault of anybody', () => {
+  test('ignores malformed messages that the scenario forged', () => {
     const run = new HandWrittenBankRun();
     run.deliver(run.send('c1', 'bank', 'rubbish', true));
     expect(run.finishAt(9000)).toEqual([]);

@@ -73,11 +73,11 @@ async function tell(network: LinkDials): Promise<readonly string[]> {
 
 const latency = { kind: 'uniform', min: 1, max: 5 } as const;
 
-test('a client that asks again breaks no rule on a line that loses nothing', async () => {
+test('a retrying client violates no rule on a lossless network', async () => {
   expect(await tell({ latency, loss: 0, duplication: 0 })).toEqual([]);
 });
 
-test('on a line that loses, the given server executes a call twice', async () => {
+test('on a lossy network, the given server executes a call twice', async () => {
   const brokenRules = await tell({ latency, loss: 0.4, duplication: 0 });
   expect(brokenRules.toSorted()).toEqual(['at-most-once', 'same-result']);
 });

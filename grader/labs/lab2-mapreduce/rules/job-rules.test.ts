@@ -13,7 +13,7 @@ test('a correct job breaks no rule', () => {
 });
 
 describe('output-is-whole', () => {
-  test('half a text under the final name is reported', () => {
+  test('a half-written output file is reported', () => {
     expect(reduced().write('w1', 'out-0', 'the').brokenRules).toEqual(['output-is-whole']);
   });
 
@@ -33,7 +33,7 @@ describe('output-is-whole', () => {
 
 describe('the lines of an output file', () => {
   test.each([
-    ['a key of another partition', 'cat 1\nthe 3\n', 'key-in-its-partition'],
+    ['a key from a different partition', 'cat 1\nthe 3\n', 'key-in-its-partition'],
     ['two lines for one key', 'the 2\nthe 1\n', 'one-line-per-key'],
     ['no line for a key', '', 'no-pair-lost'],
     ['a wrong sum', 'the 4\n', 'same-as-sequential'],
@@ -45,7 +45,7 @@ describe('the lines of an output file', () => {
     expect(reduced().writeWhole('w1', 'out-0', text).brokenRules).toContain(rule);
   });
 
-  test('a temporary file is called shared only if two tasks write it before its rename', () => {
+  test('a temporary file is reported as shared only if two tasks write it before its rename', () => {
     const tell = (run: HandWrittenJob): string | undefined =>
       run.commit('w1', 'out-0', 'cat 1\n').violations[0]?.text;
     const begun = (): HandWrittenJob => reduced().beginWrite('w1', 'cat');
@@ -57,7 +57,7 @@ describe('the lines of an output file', () => {
     expect(tell(inTurn)).toMatch(/belongs in out-1\.$/);
   });
 
-  test('a file without keys has no line, and a last line needs no line break', () => {
+  test('a file without keys must be empty, and the final newline is optional', () => {
     const commit = (text: string) => new HandWrittenJob({}).commit('w1', 'out-0', text);
     expect(commit('').brokenRules).toEqual([]);
     expect(commit('\n').violations[0]?.text).toMatch(/line 1 is empty. No key belongs/);
@@ -71,7 +71,7 @@ describe('the lines of an output file', () => {
     ['the 33\n', ['same-as-sequential']],
     ['the 3\nthe\t3\n', ['same-as-sequential']],
     ['\n', ['no-pair-lost']],
-  ])('where the form is forgiven, %j breaks %j', (text, rules) => {
+  ])('with forgivesForm, %j violates %j', (text, rules) => {
     const run = new HandWrittenJob(undefined, { forgivesForm: true }).map('w1', 'a').map('w2', 'b');
     expect(run.reduce('w1', 'the', 2).commit('w1', 'out-0', text).brokenRules).toEqual(rules);
   });
@@ -91,26 +91,26 @@ describe('the lines of an output file', () => {
     expect(run.violations[0]?.proof[0]?.text).toMatch(/starts mapping b/);
   });
 
-  test('a key whose missing value is on a worker out of reach', () => {
+  test('a key whose missing value is on an unreachable worker', () => {
     const run = new HandWrittenJob().map('w1', 'a').map('w2', 'b');
     run.lose('w1', 'w2').reduce('w1', 'the', 1).commit('w1', 'out-0', 'the 2\n');
     expect(run.brokenRules).toEqual(['no-pair-lost']);
     expect(run.violations[0]?.text).toMatch(/w2 mapped b, and a message from w1 to w2 was lost/);
   });
 
-  test('a key that was reduced with a value too many', () => {
+  test('a key that was reduced with an extra value', () => {
     const run = new HandWrittenJob().map('w1', 'a').map('w2', 'b').reduce('w1', 'the', 3);
     expect(run.commit('w1', 'out-0', 'the 4\n').brokenRules).toEqual(['no-pair-twice']);
   });
 });
 
 describe('runs-the-job', () => {
-  test('a correct line that `reduce` has not made is reported', () => {
+  test('a correct line that did not come from `reduce` is reported', () => {
     const run = new HandWrittenJob().map('w1', 'a').map('w2', 'b');
     expect(run.commit('w1', 'out-0', 'the 3\n').brokenRules).toEqual(['runs-the-job']);
   });
 
-  test('a file of which `map` saw only a part is reported', () => {
+  test('an input file that was only partly mapped is reported', () => {
     const run = new HandWrittenJob().map('w1', 'a', 1).map('w2', 'b').reduce('w1', 'the', 2);
     expect(run.commit('w1', 'out-0', 'the 3\n').brokenRules).toEqual(['runs-the-job']);
   });
@@ -129,7 +129,7 @@ describe('few-reruns', () => {
     expect(run.brokenRules).toEqual(['few-reruns']);
   });
 
-  test('after a crash a task may run as often as it likes', () => {
+  test('after a crash, a task may run any number of times', () => {
     const run = new HandWrittenJob().map('w1', 'a').crash('w2').start('w2').map('w2', 'a');
     expect(run.map('w1', 'a').brokenRules).toEqual([]);
   });
@@ -141,7 +141,7 @@ describe('keeps-workers-busy', () => {
     expect(run.waitUntil(400)).toEqual(['keeps-workers-busy']);
   });
 
-  test('a worker may be idle when every file was given out', () => {
+  test('a worker may be idle once every map task has started', () => {
     const run = new HandWrittenJob().map('w1', 'a');
     run.beginMap('w2', 'b');
     expect(run.waitUntil(400)).toEqual([]);
@@ -151,7 +151,7 @@ describe('keeps-workers-busy', () => {
 describe('shares-reduce-tasks', () => {
   const mapAll = (): HandWrittenJob => new HandWrittenJob().map('w1', 'a').map('w2', 'b');
 
-  test('a worker that is idle while nobody reduces for an output file is reported', () => {
+  test('a worker that is idle while a reduce task waits is reported', () => {
     const run = mapAll().reduce('w1', 'the', 2);
     // Each of the two input files adds time to fetch its output.
     run.waitUntil(380);
@@ -167,7 +167,7 @@ describe('shares-reduce-tasks', () => {
     expect(run.brokenRequestedRules).not.toContain('shares-reduce-tasks');
   });
 
-  test('a worker may be idle when somebody has begun each reduce task', () => {
+  test('a worker may be idle once every reduce task has started', () => {
     const run = mapAll().reduce('w1', 'the', 2).reduce('w1', 'cat', 1);
     run.waitUntil(400);
     expect(run.brokenRequestedRules).not.toContain('shares-reduce-tasks');
@@ -183,11 +183,11 @@ describe('keeps-completed-work', () => {
     return run.probe('coordinator', 'workers', ['w1', 'w2']).map('w2', 'a');
   };
 
-  test('a map task that the coordinator could have recorded is reported', () => {
+  test('rerunning a map task that the coordinator had time to record is reported', () => {
     expect(restartAfter(600).brokenRules).toEqual(['keeps-completed-work']);
   });
 
-  test('what ended right before the crash may be repeated', () => {
+  test('a task that ended right before the crash may be repeated', () => {
     expect(restartAfter(100).brokenRules).toEqual([]);
   });
 
@@ -204,7 +204,7 @@ describe('keeps-completed-work', () => {
   test.each([
     ['w1', []],
     ['w2', ['keeps-completed-work']],
-  ])('if w1 has mapped the file and %s crashes too, it breaks %j', (victim, rules) => {
+  ])('if w1 mapped the file and %s also crashes, a rerun violates %j', (victim, rules) => {
     const run = new HandWrittenJob().map('w1', 'a').map('w2', 'b').at(600);
     for (const node of ['coordinator', victim]) run.crash(node).start(node);
     run.probe('coordinator', 'workers', ['w1', 'w2']).map('w2', 'a');
