@@ -38,13 +38,13 @@ export class DeadlineChecks {
     onAwake: () => this.#recheckAll(),
   };
 
-  add(demand: DeadlineCheck): void {
-    this.#open.add(demand);
-    this.#check(demand);
+  add(check: DeadlineCheck): void {
+    this.#open.add(check);
+    this.#check(check);
   }
 
   #recheckAll(): void {
-    for (const demand of this.#open) this.#check(demand);
+    for (const check of this.#open) this.#check(check);
   }
 
   /** Returns when the two nodes' fault-free period began, or undefined if they aren't in one. */
@@ -56,23 +56,23 @@ export class DeadlineChecks {
     return Math.max(since, world.calmSince, lastLoss, ...both.map(({ awakeSince }) => awakeSince));
   }
 
-  #check(demand: DeadlineCheck): void {
-    if (demand.isMet()) this.#open.delete(demand);
-    else if (!this.#waiting.has(demand)) {
-      const since = this.#undisturbedSince(demand);
+  #check(check: DeadlineCheck): void {
+    if (check.isMet()) this.#open.delete(check);
+    else if (!this.#waiting.has(check)) {
+      const since = this.#undisturbedSince(check);
       if (since === undefined) return;
       const left = since + ANSWER_DEADLINE - this.#clock.now();
-      if (left < ROUNDING_ERROR) return this.#reportMissed(demand, since);
-      this.#waiting.add(demand);
+      if (left < ROUNDING_ERROR) return this.#reportMissed(check, since);
+      this.#waiting.add(check);
       this.#clock.after(left, () => {
-        this.#waiting.delete(demand);
-        this.#check(demand);
+        this.#waiting.delete(check);
+        this.#check(check);
       });
     }
   }
 
-  #reportMissed(demand: DeadlineCheck, since: Millis): void {
-    this.#open.delete(demand);
-    demand.reportMissed(since);
+  #reportMissed(check: DeadlineCheck, since: Millis): void {
+    this.#open.delete(check);
+    check.reportMissed(since);
   }
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { okOutcome, HandWrittenBankRun } from './hand-written-run.ts';
 
 /** Sends a request for m1 every 500 ms until the given time. */
-const trying = (run: HandWrittenBankRun, until: number): HandWrittenBankRun => {
+const retryUntil = (run: HandWrittenBankRun, until: number): HandWrittenBankRun => {
   for (let at = run.now + 500; at <= until; at += 500) run.at(at).request('m1');
   return run.at(until);
 };
@@ -25,7 +25,7 @@ describe('intent-before-request', () => {
 describe('intent-is-kept', () => {
   test('reports an intent that is not executed after four seconds without faults', () => {
     const run = new HandWrittenBankRun().intendAndSave('c1', 'm1').crash('c1').start('c1').calm();
-    expect(trying(run, 4002).brokenRules).toEqual(['intent-is-kept']);
+    expect(retryUntil(run, 4002).brokenRules).toEqual(['intent-is-kept']);
   });
 
   test('requires a forgotten intent to be executed anyway', () => {
@@ -79,11 +79,11 @@ describe('quiet-after-end for intents', () => {
   test('retrying a forgotten intent after its reply has arrived is a violation', () => {
     const run = forgotten();
     run.deliver(run.reply('m1', { receipt: 1, balance: 10 }));
-    expect(trying(run, 5000).brokenRules).toEqual(['quiet-after-end']);
+    expect(retryUntil(run, 5000).brokenRules).toEqual(['quiet-after-end']);
   });
 
   test('a restarted client may retry until a reply arrives, however slow the server is', () => {
-    expect(trying(forgotten(), 5000).finishAt(9000)).toEqual([]);
+    expect(retryUntil(forgotten(), 5000).finishAt(9000)).toEqual([]);
   });
 });
 

@@ -114,12 +114,12 @@ export class BankLedger {
     }
     const first = receipts - lastPage.length + 1;
     const page = this.books?.lastPage ?? [];
-    const turned = page.length - known - 1;
+    const pageOffset = page.length - known - 1;
     for (let i = 0; i < lastPage.length; i++) {
       const receipt = first + i;
       const entry = lastPage[i];
       // Fast path: skip an entry that is the same object as in the previous save.
-      if (!entry || entry === page[turned + receipt]) continue;
+      if (!entry || entry === page[pageOffset + receipt]) continue;
       if (entry.receipt !== receipt) return `Entry ${receipt} has receipt ${entry.receipt}.`;
       const old = this.entries[receipt - 1];
       if (old && (old.memo !== entry.memo || old.method !== entry.method)) {

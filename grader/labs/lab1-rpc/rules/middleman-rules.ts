@@ -126,18 +126,18 @@ type CallBudget = {
 function watchCallBudget(context: Context): RunWatcher {
   const { thrift } = context.options;
   if (!Array.isArray(thrift)) return {};
-  const bills = (thrift as readonly CallBudget[]).map((grant) => new BudgetMeter(grant));
+  const meters = (thrift as readonly CallBudget[]).map((budget) => new BudgetMeter(budget));
   let made = 0;
   return {
     onCall: (call) => {
       made++;
-      for (const bill of bills) bill.countCall(made, call);
+      for (const meter of meters) meter.countCall(made, call);
     },
     onSend: (event) => {
-      for (const bill of bills) bill.countMessage(made, event);
+      for (const meter of meters) meter.countMessage(made, event);
     },
     onFinish: () => {
-      for (const bill of bills) bill.checkBudget(context);
+      for (const meter of meters) meter.checkBudget(context);
     },
   };
 }
@@ -152,8 +152,8 @@ class BudgetMeter {
   #bytes = 0;
   #node = '';
 
-  constructor(grant: CallBudget) {
-    this.#budget = grant;
+  constructor(budget: CallBudget) {
+    this.#budget = budget;
   }
 
   #isInRange(number: number): boolean {
@@ -197,15 +197,15 @@ class BudgetMeter {
     const { messages, bytes } = this.#budget;
     const each = this.#messages / calls;
     const size = this.#messages === 0 ? 0 : this.#bytes / this.#messages;
-    const tell = (text: string): void =>
+    const report = (text: string): void =>
       context.report('few-messages-and-bytes', this.#node, text, this.#evidence(context.now()));
     if (each > messages)
-      tell(
+      report(
         `${calls} calls took an average of ${each.toFixed(2)} messages each; the limit is ` +
           `${messages}.`,
       );
     else if (size > bytes)
-      tell(
+      report(
         `The average message has ${size.toFixed(0)} bytes, excluding ${PAYLOAD}; the limit is ` +
           `${bytes}.`,
       );

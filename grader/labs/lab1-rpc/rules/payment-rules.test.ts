@@ -31,7 +31,7 @@ const pay = (
 };
 
 /** Executes a `putPayment` that returns `value` and moves no money. */
-const say = (run: HandWrittenBankRun, memo: string, value: Plain): HandWrittenBankRun => {
+const answer = (run: HandWrittenBankRun, memo: string, value: Plain): HandWrittenBankRun => {
   const next = enter(run.books, 'putPayment', memo);
   return run.runStep(memo, value, next.receipts).saveBooks(next);
 };
@@ -57,7 +57,7 @@ describe('paid-once', () => {
 
 describe('put-is-idempotent', () => {
   test('reports `conflict` for an identical payment', () => {
-    const run = say(pay(puts(rent, rent), 'm1'), 'm2', { status: 'conflict', receipt: 2 });
+    const run = answer(pay(puts(rent, rent), 'm1'), 'm2', { status: 'conflict', receipt: 2 });
     expect(run.brokenRules).toEqual(['put-is-idempotent']);
     expect(run.violations[0]?.text).toBe(
       'm2 resubmits rent with the same details. The correct result is paid with receipt 2; ' +
@@ -66,14 +66,14 @@ describe('put-is-idempotent', () => {
   });
 
   test('reports a repeated payment that returns a different receipt', () => {
-    const run = say(pay(puts(rent, rent), 'm1'), 'm2', { status: 'paid', receipt: 3 });
+    const run = answer(pay(puts(rent, rent), 'm1'), 'm2', { status: 'paid', receipt: 3 });
     expect(run.violations[0]?.text).toMatch(
       /is paid with receipt 2; bank returned paid with receipt 3/,
     );
   });
 
   test('reports `paid` for a different payment with the same ID', () => {
-    const run = say(pay(puts(rent, { ...rent, amount: 5 }), 'm1'), 'm2', {
+    const run = answer(pay(puts(rent, { ...rent, amount: 5 }), 'm1'), 'm2', {
       status: 'paid',
       receipt: 2,
     });
@@ -85,21 +85,27 @@ describe('put-is-idempotent', () => {
   });
 
   test('reports a payment that is declined again although the funds are now there', () => {
-    const dear = { ...rent, amount: 15 };
-    const run = say(puts(dear, dear), 'm1', { status: 'declined', balance: 10 }).call('c1', 'm9');
+    const costly = { ...rent, amount: 15 };
+    const run = answer(puts(costly, costly), 'm1', { status: 'declined', balance: 10 }).call(
+      'c1',
+      'm9',
+    );
     run.executeDeposit('m9');
     expect(run.brokenRules).toEqual([]);
-    expect(say(run, 'm2', { status: 'declined', balance: 20 }).brokenRules).toEqual([
+    expect(answer(run, 'm2', { status: 'declined', balance: 20 }).brokenRules).toEqual([
       'put-is-idempotent',
     ]);
   });
 
   test('accepts a repeated receipt, a real conflict, and a declined payment that is later paid', () => {
-    const dear = { ...rent, payment: 'car', amount: 15 };
-    const run = pay(puts(rent, rent, { ...rent, to: 'carol' }, dear, dear), 'm1');
-    say(say(run, 'm2', { status: 'paid', receipt: 2 }), 'm3', { status: 'conflict', receipt: 2 });
-    say(run, 'm4', { status: 'declined', balance: 6 }).call('c1', 'm9');
+    const costly = { ...rent, payment: 'car', amount: 15 };
+    const run = pay(puts(rent, rent, { ...rent, to: 'carol' }, costly, costly), 'm1');
+    answer(answer(run, 'm2', { status: 'paid', receipt: 2 }), 'm3', {
+      status: 'conflict',
+      receipt: 2,
+    });
+    answer(run, 'm4', { status: 'declined', balance: 6 }).call('c1', 'm9');
     run.executeDeposit('m9');
-    expect(pay(run, 'm5', dear).brokenRules).toEqual([]);
+    expect(pay(run, 'm5', costly).brokenRules).toEqual([]);
   });
 });

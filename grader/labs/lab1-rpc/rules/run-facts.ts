@@ -14,7 +14,7 @@ import { Watchers } from '../../../kit/watchers.ts';
 import { ApplicationCalls } from './application-calls.ts';
 import type { ReceivedReply, Call, Request } from './calls.ts';
 import type { SentReply, RunWatcher } from './run-watcher.ts';
-import { isSendersOwn } from './was-sent.ts';
+import { wasSent } from './was-sent.ts';
 import { DeadlineChecks } from './deadlines.ts';
 import { BankLedger, type SaveEvent } from './ledger.ts';
 import { NodeState } from './node-state.ts';
@@ -34,7 +34,7 @@ export class RunFacts {
   readonly genuineRequests = new Set<string>();
   readonly forgedRequests = new Map<string, EventOf<'deliver'>[]>();
   readonly #watchers: Watchers<RunWatcher>;
-  readonly #lines = new Map<string, SentMessages>();
+  readonly #links = new Map<string, SentMessages>();
   /** The datagrams that the scenario tampered with or injected. */
   readonly #alteredDatagrams = new Set<MessageId>();
   readonly #application: ApplicationCalls;
@@ -98,11 +98,11 @@ export class RunFacts {
 
   // ---- The network ----
 
-  #line(from: NodeId, to: NodeId): SentMessages {
+  #link(from: NodeId, to: NodeId): SentMessages {
     const key = `${from}>${to}`;
-    let line = this.#lines.get(key);
-    if (!line) this.#lines.set(key, (line = { ids: new Map(), hashes: new Set() }));
-    return line;
+    let link = this.#links.get(key);
+    if (!link) this.#links.set(key, (link = { ids: new Map(), hashes: new Set() }));
+    return link;
   }
 
   #send(event: EventOf<'send'>): void {
@@ -111,18 +111,18 @@ export class RunFacts {
       return;
     }
     const { node, to, message } = event;
-    const line = this.#line(node, to);
-    line.hashes.add(pack(message, 'message').hash);
+    const link = this.#link(node, to);
+    link.hashes.add(pack(message, 'message').hash);
     this.#watchers.notify('onSend', event);
     if (!isFields(message) || typeof message['id'] !== 'string') return;
-    if (message['kind'] === 'request') this.#request(event, line, message['id'], message);
+    if (message['kind'] === 'request') this.#request(event, link, message['id'], message);
     else if (message['kind'] === 'reply')
       this.#reply(event, message['id'], message['result'] ?? null);
   }
 
   #request(
     event: EventOf<'send'>,
-    line: SentMessages,
+    link: SentMessages,
     id: string,
     message: { readonly [key: string]: Plain },
   ): void {
@@ -145,8 +145,8 @@ export class RunFacts {
       call,
     };
     if (call) {
-      const named = line.ids.get(id);
-      if (!named) line.ids.set(id, [call]);
+      const named = link.ids.get(id);
+      if (!named) link.ids.set(id, [call]);
       else if (!named.includes(call)) named.push(call);
       call.ids.add(id);
     }
@@ -159,7 +159,7 @@ export class RunFacts {
 
   #reply(event: EventOf<'send'>, id: string, result: Plain): void {
     const { node, life, to } = event;
-    const calls = this.#line(to, node).ids.get(id) ?? [];
+    const calls = this.#link(to, node).ids.get(id) ?? [];
     for (const call of calls) call.lastReplySent = event;
     const reply: SentReply = { event, server: this.server(node), life, to, id, result, calls };
     this.#watchers.notify('onReplySent', reply);
@@ -170,7 +170,7 @@ export class RunFacts {
     if (!isFields(message) || typeof message['id'] !== 'string') return;
     const { kind, id } = message;
     const touched = this.#alteredDatagrams.has(datagram);
-    const isGenuine = !touched || isSendersOwn(message, this.#line(from, node).hashes);
+    const isGenuine = !touched || wasSent(message, this.#link(from, node).hashes);
     if (kind === 'reply')
       return this.#answer(event, id, message['result'], { isGenuine, isUntouched: !touched });
     const memo = kind === 'request' ? readMemo(message['args']) : undefined;
@@ -189,10 +189,10 @@ export class RunFacts {
     event: EventOf<'deliver'>,
     id: string,
     result: Plain | undefined,
-    hands: Pick<ReceivedReply, 'isGenuine' | 'isUntouched'>,
+    integrity: Pick<ReceivedReply, 'isGenuine' | 'isUntouched'>,
   ): void {
     const { at, node, from, life } = event;
-    const calls = this.#line(node, from).ids.get(id) ?? [];
+    const calls = this.#link(node, from).ids.get(id) ?? [];
     const { status, value } = isFields(result) ? result : {};
     const answer: ReceivedReply = {
       event,
@@ -202,13 +202,14 @@ export class RunFacts {
       status: String(status),
       value,
       hasSharedId: calls.length > 1,
-      ...hands,
+      ...integrity,
     };
     const { recentReplies } = this.world.node(node);
     recentReplies.push({ calls, ...answer });
     if (recentReplies.length > MAX_RECENT_REPLIES) recentReplies.shift();
     for (const call of calls) {
-      if (hands.isUntouched && call.firstReplyInLife?.life !== life) call.firstReplyInLife = event;
+      if (integrity.isUntouched && call.firstReplyInLife?.life !== life)
+        call.firstReplyInLife = event;
       if (call.isOver) continue;
       call.receivedReplies.push(answer);
       this.#watchers.notify('onReplyReceived', call, answer);

@@ -63,17 +63,17 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 }
 
 class SilenceRule extends RulesWithFacts<Context, RunFacts> {
-  readonly #lines = new Map<string, ClientConnection>();
+  readonly #links = new Map<string, ClientConnection>();
 
-  #line(node: NodeId, to: NodeId): ClientConnection {
+  #link(node: NodeId, to: NodeId): ClientConnection {
     const key = `${node}>${to}`;
-    let line = this.#lines.get(key);
-    if (!line)
-      this.#lines.set(
+    let link = this.#links.get(key);
+    if (!link)
+      this.#links.set(
         key,
-        (line = { node, to, lastSent: undefined, open: new Map(), isWatched: false }),
+        (link = { node, to, lastSent: undefined, open: new Map(), isWatched: false }),
       );
-    return line;
+    return link;
   }
 
   #moment(node: NodeId): NodeMoment {
@@ -82,22 +82,22 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
   }
 
   expectRequests(call: Call): void {
-    const line = this.#line(call.node, call.to);
-    if (line.open.has(call) || isAnsweredInThisLife(call, this.facts.world.node(call.node))) return;
-    line.open.set(call, this.#moment(call.node));
-    this.#scheduleCheck(line);
+    const link = this.#link(call.node, call.to);
+    if (link.open.has(call) || isAnsweredInThisLife(call, this.facts.world.node(call.node))) return;
+    link.open.set(call, this.#moment(call.node));
+    this.#scheduleCheck(link);
   }
 
   stopExpecting(call: Call): void {
-    this.#line(call.node, call.to).open.delete(call);
+    this.#link(call.node, call.to).open.delete(call);
   }
 
   recordSent(event: EventOf<'send'>): void {
-    this.#line(event.node, event.to).lastSent = { event, ...this.#moment(event.node) };
+    this.#link(event.node, event.to).lastSent = { event, ...this.#moment(event.node) };
   }
 
   forgetNode({ id }: NodeState): void {
-    for (const line of this.#lines.values()) if (line.node === id) line.open.clear();
+    for (const link of this.#links.values()) if (link.node === id) link.open.clear();
   }
 
   /**
@@ -112,26 +112,27 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
     }
   }
 
-  #scheduleCheck(line: ClientConnection): void {
-    if (line.isWatched) return;
-    line.isWatched = true;
-    this.context.after(MAX_SILENCE + TIMER_TOLERANCE, () => this.#checkSilence(line));
+  #scheduleCheck(link: ClientConnection): void {
+    if (link.isWatched) return;
+    link.isWatched = true;
+    this.context.after(MAX_SILENCE + TIMER_TOLERANCE, () => this.#checkSilence(link));
   }
 
-  #checkSilence(line: ClientConnection): void {
-    line.isWatched = false;
-    const [oldest] = line.open;
+  #checkSilence(link: ClientConnection): void {
+    link.isWatched = false;
+    const [oldest] = link.open;
     if (!oldest) return;
-    const [call, owed] = oldest;
-    const from = line.lastSent && line.lastSent.at > owed.at ? line.lastSent : owed;
-    const now = this.#moment(line.node);
+    const [call, pendingSince] = oldest;
+    const from = link.lastSent && link.lastSent.at > pendingSince.at ? link.lastSent : pendingSince;
+    const now = this.#moment(link.node);
     const silent = now.awake - from.awake;
     const left = MAX_SILENCE + TIMER_TOLERANCE - silent;
-    const last = line.lastSent && line.lastSent.at >= owed.at ? line.lastSent.event : undefined;
+    const last =
+      link.lastSent && link.lastSent.at >= pendingSince.at ? link.lastSent.event : undefined;
     if (left < ROUNDING_ERROR)
-      return this.#reportSilence(line, call, { since: from.at, last, now: now.at });
-    line.isWatched = true;
-    this.context.after(Math.max(left, 1), () => this.#checkSilence(line));
+      return this.#reportSilence(link, call, { since: from.at, last, now: now.at });
+    link.isWatched = true;
+    this.context.after(Math.max(left, 1), () => this.#checkSilence(link));
   }
 
   #reportSilence(

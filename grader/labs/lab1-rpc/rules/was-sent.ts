@@ -16,7 +16,7 @@ const KNOWN_FIELDS: ReadonlySet<string> = new Set([
  * it's in a place where the receiver wouldn't read it.
  * @param hashes the hashes of all messages from the sender to this receiver
  */
-export function isSendersOwn(message: Fields, hashes: ReadonlySet<number>): boolean {
+export function wasSent(message: Fields, hashes: ReadonlySet<number>): boolean {
   const sent = (one: Plain): boolean => hashes.has(pack(one, 'message').hash);
   if (sent(message)) return true;
   const { extra } = message;

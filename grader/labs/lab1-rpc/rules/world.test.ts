@@ -35,7 +35,7 @@ const none = (): never => {
 };
 
 /** Makes ten deposits on the given at-least-once server, and returns the violated rules. */
-async function tell(network: LinkDials): Promise<readonly string[]> {
+async function runDeposits(network: LinkDials): Promise<readonly string[]> {
   const world = new World({ seed: 'naive', network });
   const brokenRules = new Set<string>();
   const now = (): number => world.now();
@@ -74,10 +74,10 @@ async function tell(network: LinkDials): Promise<readonly string[]> {
 const latency = { kind: 'uniform', min: 1, max: 5 } as const;
 
 test('a retrying client violates no rule on a lossless network', async () => {
-  expect(await tell({ latency, loss: 0, duplication: 0 })).toEqual([]);
+  expect(await runDeposits({ latency, loss: 0, duplication: 0 })).toEqual([]);
 });
 
 test('on a lossy network, the given server executes a call twice', async () => {
-  const brokenRules = await tell({ latency, loss: 0.4, duplication: 0 });
+  const brokenRules = await runDeposits({ latency, loss: 0.4, duplication: 0 });
   expect(brokenRules.toSorted()).toEqual(['at-most-once', 'same-result']);
 });

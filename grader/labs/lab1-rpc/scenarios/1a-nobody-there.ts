@@ -27,7 +27,7 @@ export default defineScenario({
     story.note('One call has a deadline of 0 ms.');
     const atOnce = () => story.call('c1', 'deposit', args, { to: 'nobody', within: 0 });
     story.note('One call is for a method that the bank does not offer.');
-    const unheardOf = async () => {
+    const unknownMethod = async () => {
       await story.sleep(soon());
       await story.call('c1', 'closeAccount' as 'deposit', args, {
         within: dice.integer(2200, 5000),
@@ -36,7 +36,7 @@ export default defineScenario({
     story.note('One call is executed, but all of its replies are lost.');
     const memo = story.nextMemo();
     nemesis.drop({ from: 'bank', where: story.matchCalls(memo) });
-    const unheard = async () => {
+    const lostReplies = async () => {
       await story.sleep(soon());
       const within = dice.integer(1500, 3500);
       const outcome = await story.call('c1', 'deposit', { memo, ...args }, { within });
@@ -52,7 +52,7 @@ export default defineScenario({
       nemesis.endAllFaults();
       await late;
     };
-    await Promise.all([toNobody(), atOnce(), unheardOf(), unheard(), tooSoon()]);
+    await Promise.all([toNobody(), atOnce(), unknownMethod(), lostReplies(), tooSoon()]);
     await story.sleep(2000);
   },
 });

@@ -51,7 +51,7 @@ export default defineScenario({
       const all = [...answered.values()].reduce((sum, one) => sum + one, 0);
       story.witness('old', all >= 256);
     });
-    const setAgainAndAgain = async (node: NodeId, times: number): Promise<void> => {
+    const setOwnerRepeatedly = async (node: NodeId, times: number): Promise<void> => {
       for (let n = 1; n <= times; n++) {
         const returned = await setOwner(story, node);
         length += returned;
@@ -63,9 +63,11 @@ export default defineScenario({
 
     const kept = NODES.flatMap((from) => copyFirstMessages(story, from));
     story.note('One call per client returns unknown, and will never be retried.');
-    const given = NODES.map(() => story.nextMemo());
-    const unheard = nemesis.drop({ from: 'bank', where: story.matchCalls(...given) });
-    await Promise.all(NODES.map((node, i) => setOwner(story, node, given[i], { within: 4500 })));
+    const abandoned = NODES.map(() => story.nextMemo());
+    const unheard = nemesis.drop({ from: 'bank', where: story.matchCalls(...abandoned) });
+    await Promise.all(
+      NODES.map((node, i) => setOwner(story, node, abandoned[i], { within: 4500 })),
+    );
     await story.sleep(LAST_REPLY);
     unheard.lift();
     for (const others of isLongRun(story) ? LONG : SHORT) {
@@ -74,7 +76,7 @@ export default defineScenario({
       const lost = nemesis.drop({ from: 'bank', where: story.matchCalls(...open) });
       const calls = NODES.map((node, i) => setOwner(story, node, open[i], { within: 600_000 }));
       await story.until(() => open.every((memo) => story.isExecuted(memo)));
-      await Promise.all(NODES.map((node) => setAgainAndAgain(node, others)));
+      await Promise.all(NODES.map((node) => setOwnerRepeatedly(node, others)));
 
       story.note('The bank crashes, and the pending calls are retried.');
       nemesis.crash('bank', { for: dice.between(30, 300) });

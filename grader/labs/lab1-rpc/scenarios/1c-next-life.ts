@@ -14,16 +14,16 @@ async function measureLag(story: BankStory, think: number): Promise<number> {
   return Math.max(0, (steppedAt ?? 0) - (arrivedAt ?? 0) - think);
 }
 
-const PATIENT = { within: 3_600_000 };
+const LONG_WAIT = { within: 3_600_000 };
 
 const makeThreeCalls = (
   story: BankStory,
   [a = '', b = '', c = '']: readonly string[],
   amount: number,
 ): Promise<unknown>[] => [
-  story.call('c1', 'transfer', { memo: a, from: 'alice', to: 'bob', amount }, PATIENT),
-  story.call('c1', 'setOwner', { memo: b, account: 'joint', owner: 'alice' }, PATIENT),
-  story.call('c1', 'deposit', { memo: c, account: 'carol', amount }, PATIENT),
+  story.call('c1', 'transfer', { memo: a, from: 'alice', to: 'bob', amount }, LONG_WAIT),
+  story.call('c1', 'setOwner', { memo: b, account: 'joint', owner: 'alice' }, LONG_WAIT),
+  story.call('c1', 'deposit', { memo: c, account: 'carol', amount }, LONG_WAIT),
 ];
 
 export default defineScenario({
@@ -64,7 +64,7 @@ export default defineScenario({
     await story.until(() => done.every((memo) => story.isExecuted(memo)));
 
     story.note('While the bank works on a fourth, it crashes.');
-    calls.push(story.call('c2', 'deposit', { memo: midway, account: 'bob', amount }, PATIENT));
+    calls.push(story.call('c2', 'deposit', { memo: midway, account: 'bob', amount }, LONG_WAIT));
     await story.until(() => working);
     await story.sleep(lag + think * dice.between(0.1, 0.8));
     story.witness('midway', !story.isExecuted(midway) && entered === 1);

@@ -2,7 +2,7 @@ import { defineScenario } from '#kit/lab1';
 
 /** Enough calls that storing every deposit's ID or every read's result exceeds the limit. */
 const CALLS = 5600;
-const TOGETHER = 8;
+const BATCH_SIZE = 8;
 
 export default defineScenario({
   steps: ['C2'],
@@ -24,8 +24,8 @@ export default defineScenario({
     story.world.declareCalm();
     // Reads add no ledger entry, but a server may still store their results.
     const makeCall = (i: number) => (i < 2 ? story.balance('c1') : story.deposit('c1', 1));
-    for (let made = 0; made < CALLS; made += TOGETHER)
-      await Promise.all(Array.from({ length: TOGETHER }, (_, i) => makeCall(i)));
+    for (let made = 0; made < CALLS; made += BATCH_SIZE)
+      await Promise.all(Array.from({ length: BATCH_SIZE }, (_, i) => makeCall(i)));
     story.witness('many');
     copy.release();
     await story.sleep(100);

@@ -18,7 +18,7 @@ const BUSY = 4000;
 const NODES = ['c1', 'c2'];
 
 /** An intent that the scenario will submit, and its progress so far. */
-type Wish = DrawnCall & {
+type IntentPlan = DrawnCall & {
   readonly node: NodeId;
   readonly to: NodeId;
   readonly name: string;
@@ -31,33 +31,33 @@ type Wish = DrawnCall & {
 };
 
 /** Submits an intent, usually waits for its outcome, and sometimes forgets it. Stops on a crash. */
-async function pursue(story: BankStory, wish: Wish): Promise<void> {
+async function runIntent(story: BankStory, plan: IntentPlan): Promise<void> {
   const { dice, world } = story;
-  const { node, to, name, memo, method, args } = wish;
+  const { node, to, name, memo, method, args } = plan;
   const lives = () => world.nodes.get(node)?.lifeCount;
   const life = lives();
-  const isAfter = async (ms: Millis): Promise<boolean> => {
+  const survives = async (ms: Millis): Promise<boolean> => {
     await story.sleep(ms);
     return lives() === life;
   };
-  if (!wish.promised && !(await isAfter(dice.between(0, BUSY / 2)))) return;
+  if (!plan.promised && !(await survives(dice.between(0, BUSY / 2)))) return;
   // An application may resubmit an accepted intent, with or without a restart in between.
-  if (!wish.promised || dice.chance(0.2))
+  if (!plan.promised || dice.chance(0.2))
     await story.intend(node, name, method, { memo, ...args }, to);
-  wish.promised = true;
-  if (dice.chance(0.3) && !(await isAfter(drawDuration(dice, 1, BUSY / 2)))) return;
+  plan.promised = true;
+  if (dice.chance(0.3) && !(await survives(drawDuration(dice, 1, BUSY / 2)))) return;
   // Always wait for a refused intent. It adds no ledger entry, so the rules need its outcome.
   if (!isOffered(method) || dice.chance(0.9)) {
     await story.outcome(node, name);
-    wish.hasOutcome = true;
+    plan.hasOutcome = true;
     if (dice.chance(0.7)) return;
   }
-  wish.forgotten = true;
+  plan.forgotten = true;
   await story.forget(node, name);
 }
 
 /** Plans 12 intents across two nodes or, on some seeds, the maximum of 16 on one node. */
-function drawWishes(story: BankStory): Wish[] {
+function planIntents(story: BankStory): IntentPlan[] {
   const isCrowded = seedNumber(story) % 4 === 2;
   const drawCall = createCallDrawer(story);
   return drawNames(story.dice, isCrowded ? 16 : 12).map((name, i) => ({
@@ -79,17 +79,17 @@ export default defineScenario({
   witnesses: { both: 'a client and the bank both crashed while an intent was pending' },
   async run(story) {
     const { nemesis, dice } = story;
-    const wishes = drawWishes(story);
+    const plans = planIntents(story);
     const busy = seedNumber(story) % 4 === 3 ? drawDuration(dice, 15_000) : BUSY;
     story.on('crash', ({ node: down }) => {
-      for (const { node, promised, hasOutcome, crashed } of wishes) {
+      for (const { node, promised, hasOutcome, crashed } of plans) {
         if (promised && !hasOutcome) crashed.add(down);
         story.witness('both', crashed.has(node) && crashed.has('bank'));
       }
     });
     story.on('start', ({ node }) => {
       if (story.isEnding) return;
-      for (const one of wishes) if (one.node === node && !one.forgotten) void pursue(story, one);
+      for (const one of plans) if (one.node === node && !one.forgotten) void runIntent(story, one);
     });
     for (const id of ['bank', 'branch']) story.addBank({ think: dice.integer(0, 30) }, id);
     for (const node of NODES) story.addNode(node, { durable: true, clients: 1 });
@@ -105,6 +105,6 @@ export default defineScenario({
     await harassCalls(story, busy, { crashing: [...victims, 'branch'] }).waitForResults('outcome');
     await recoverWithout(story, ['branch', 'c2']);
     calls.stop();
-    await story.until(() => wishes.every(({ hasOutcome }) => hasOutcome), 8000);
+    await story.until(() => plans.every(({ hasOutcome }) => hasOutcome), 8000);
   },
 });

@@ -3,7 +3,7 @@ import { isLongRun, defineScenario, type BankStory } from '#kit/lab1';
 /** The number of batches with short results and crashes, then with long results and no crashes. */
 const SHORT = 6;
 const LONG = 55;
-const TOGETHER = 2;
+const BATCH_SIZE = 2;
 /** The length of a long owner name, which the next `setOwner` returns. */
 const LENGTH = 5000;
 
@@ -17,7 +17,7 @@ async function crashClient(story: BankStory): Promise<void> {
 }
 
 /** Crashes the client `after` ms after it reports an outcome, which must already be on disk. */
-async function intendTwice(story: BankStory, memo: string, after: number): Promise<void> {
+async function crashAfterOutcome(story: BankStory, memo: string, after: number): Promise<void> {
   const refused = story.nextMemo();
   const args = { memo: refused, account: 'joint', amount: 1 };
   await story.intend('c1', refused, 'closeAccount' as 'deposit', args);
@@ -40,7 +40,11 @@ async function intendTwice(story: BankStory, memo: string, after: number): Promi
   await story.forget('c1', refused);
 }
 
-async function nextAtOnce(story: BankStory, answered: string, next: string): Promise<void> {
+async function intendRightAfterReply(
+  story: BankStory,
+  answered: string,
+  next: string,
+): Promise<void> {
   let hasArrived = false;
   story.on('deliver', ({ node, from, message }) => {
     if (hasArrived || node !== 'c1' || story.memoOf(message, from, node) !== answered) return;
@@ -64,7 +68,7 @@ async function nextAtOnce(story: BankStory, answered: string, next: string): Pro
 }
 
 /** Forgets two intents before they are executed. They must still be carried out despite crashes. */
-async function forgottenFirst(story: BankStory, memo: string, length = 0): Promise<void> {
+async function forgetBeforeExecution(story: BankStory, memo: string, length = 0): Promise<void> {
   const lost = story.nemesis.drop({ from: 'c1' });
   // The second call returns the name that the first sets, so a long name exposes a leaked result.
   const memos = [memo, story.nextMemo()];
@@ -88,7 +92,7 @@ type Batch = { readonly late?: number; readonly length?: number };
 
 /** Completes and forgets a batch of intents. The first `late` are forgotten only after a crash. */
 async function batch(story: BankStory, { late = 0, length = 0 }: Batch): Promise<void> {
-  const memos = Array.from({ length: TOGETHER }, () => story.nextMemo());
+  const memos = Array.from({ length: BATCH_SIZE }, () => story.nextMemo());
   const forget = async (some: readonly string[]): Promise<void> => {
     for (const memo of some) await story.forget('c1', memo);
   };
@@ -113,7 +117,7 @@ export default defineScenario({
     lives: 'an outcome was reported before and after a restart',
     between: 'a client crashed soon after a reply, and its next call was executed',
     unfinished: 'an intent was forgotten before the bank had executed it',
-    long: `the large results of ${LONG * TOGETHER} calls were forgotten`,
+    long: `the large results of ${LONG * BATCH_SIZE} calls were forgotten`,
   },
   async run(story) {
     const { nemesis, dice } = story;
@@ -123,29 +127,29 @@ export default defineScenario({
     story.addNode('c1', { durable: true });
 
     story.note('Twice, both nodes crash just as an outcome is reported, and the bank stays down.');
-    await intendTwice(story, memos[0], 0);
-    await intendTwice(story, memos[1], dice.between(0, 2));
+    await crashAfterOutcome(story, memos[0], 0);
+    await crashAfterOutcome(story, memos[1], dice.between(0, 2));
 
     story.note('A new intent starts right after a reply, and then the client crashes.');
-    await nextAtOnce(story, answered, next);
+    await intendRightAfterReply(story, answered, next);
     for (const memo of [...memos, answered, next]) await story.forget('c1', memo);
 
     story.note('An intent is forgotten while the bank cannot be reached.');
-    await forgottenFirst(story, unwanted);
+    await forgetBeforeExecution(story, unwanted);
 
-    story.note(`${SHORT * TOGETHER} intents finish and are forgotten between crashes.`);
+    story.note(`${SHORT * BATCH_SIZE} intents finish and are forgotten between crashes.`);
     const crashes = dice.shuffled([0, 1, 2, 3, 4]).slice(0, 2);
     for (let n = 0; n < SHORT; n++) {
-      await batch(story, { late: crashes.includes(n) ? dice.integer(1, TOGETHER) : 0 });
+      await batch(story, { late: crashes.includes(n) ? dice.integer(1, BATCH_SIZE) : 0 });
     }
     const long = isLongRun(story) ? LONG : 2;
-    story.note(`${long * TOGETHER} more intents follow, with large results.`);
+    story.note(`${long * BATCH_SIZE} more intents follow, with large results.`);
     for (let n = 0; n < long; n++) await batch(story, { length: LENGTH });
     story.witness('long', long === LONG);
     nemesis.endAllFaults();
     await story.sleep(5000);
 
     story.note('Two large intents are forgotten while the bank cannot be reached.');
-    await forgottenFirst(story, story.nextMemo(), LENGTH);
+    await forgetBeforeExecution(story, story.nextMemo(), LENGTH);
   },
 });

@@ -1,7 +1,7 @@
 import type { NodeId } from '#harness';
 import { defineScenario, isLongRun, type BankStory } from '#kit/lab1';
 
-async function askedTwiceInOneLife(story: BankStory, bank: NodeId): Promise<void> {
+async function loseFirstRequest(story: BankStory, bank: NodeId): Promise<void> {
   story.note('Another intent starts, and its first request is lost.');
   const memo = story.nextMemo();
   story.nemesis.drop({ from: 'c1', where: story.matchCalls(memo), times: 1 });
@@ -59,6 +59,6 @@ export default defineScenario({
     down.end();
     nemesis.endAllFaults();
     await Promise.all(intents.map(({ name }) => story.outcome('c1', name)));
-    await askedTwiceInOneLife(story, there);
+    await loseFirstRequest(story, there);
   },
 });

@@ -10,14 +10,14 @@ function forgeCopies(story: BankStory): { stop(): void } {
   const { nemesis, dice } = story;
   /** The messages sent so far between the bank and each client, in either direction. */
   const passed = new Map<NodeId, Plain[]>();
-  const trueOnes = new Map<MessageId, MessageId>();
+  const originalIds = new Map<MessageId, MessageId>();
   const delivered = new Set<MessageId>();
   let copying: MessageId | undefined;
   let isStopped = false;
   story.on('send', ({ forged, id, node, to, message }) => {
     if (isStopped) return;
     if (forged) {
-      if (copying !== undefined) trueOnes.set(id, copying);
+      if (copying !== undefined) originalIds.set(id, copying);
       return;
     }
     const client = node === 'bank' ? to : node;
@@ -35,15 +35,15 @@ function forgeCopies(story: BankStory): { stop(): void } {
     copying = undefined;
   });
   story.on('deliver', ({ id }) => {
-    const trueOne = trueOnes.get(id);
-    story.witness('first', trueOne !== undefined && !delivered.has(trueOne));
+    const originalId = originalIds.get(id);
+    story.witness('first', originalId !== undefined && !delivered.has(originalId));
     delivered.add(id);
   });
   return { stop: () => void (isStopped = true) };
 }
 
 /** Makes only writes, because a forged read would leave no ledger entry to detect. */
-async function callAgainAndAgain(story: BankStory, node: NodeId, times: number): Promise<void> {
+async function makeWrites(story: BankStory, node: NodeId, times: number): Promise<void> {
   const { dice } = story;
   for (; times > 0; times--) {
     await story.sleep(dice.between(0, 200));
@@ -91,7 +91,7 @@ export default defineScenario({
     const copies = forgeCopies(story);
     const alter = (message: Plain) => alterMessage(message, dice, []);
     const instead = nemesis.tamper({ where: () => dice.chance(0.2) }, alter);
-    const users = [...NODES, ...NODES, ...NODES].map((node) => callAgainAndAgain(story, node, 4));
+    const users = [...NODES, ...NODES, ...NODES].map((node) => makeWrites(story, node, 4));
     await story.sleep(1500);
     story.witness('instead', await story.until(() => instead.count > 0, 8000));
 

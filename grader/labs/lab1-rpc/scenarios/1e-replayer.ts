@@ -10,13 +10,13 @@ function nameNodes(story: BankStory) {
   return { banks, nodes: [...banks, 'c1', 'c2'], other };
 }
 
-type Old = { readonly from: NodeId; readonly to: NodeId; readonly message: Plain };
+type SentMessage = { readonly from: NodeId; readonly to: NodeId; readonly message: Plain };
 
 /** Replays every message to its sender, to its receiver and, where possible, to the other bank. */
-function replayAll(story: BankStory): readonly Old[] {
+function replayAll(story: BankStory): readonly SentMessage[] {
   const { nemesis, dice } = story;
   const { banks, other } = nameNodes(story);
-  const old: Old[] = [];
+  const old: SentMessage[] = [];
   story.on('send', ({ forged, node: from, to, message }) => {
     if (forged) return;
     old.push({ from, to, message });
@@ -29,10 +29,10 @@ function replayAll(story: BankStory): readonly Old[] {
   return old;
 }
 
-type Asked = { readonly node: NodeId; readonly to: NodeId; readonly lives: number };
+type CallRecord = { readonly node: NodeId; readonly to: NodeId; readonly lives: number };
 
 /** Makes a random call, and records its caller, its bank and how often that bank has started. */
-async function callSomeone(story: BankStory, asked: Map<string, Asked>): Promise<void> {
+async function makeRandomCall(story: BankStory, asked: Map<string, CallRecord>): Promise<void> {
   const { dice } = story;
   const { banks, nodes, other } = nameNodes(story);
   const node = dice.pick(nodes);
@@ -59,7 +59,7 @@ export default defineScenario({
   async run(story) {
     const { nemesis, dice } = story;
     const { banks, nodes } = nameNodes(story);
-    const asked = new Map<string, Asked>();
+    const asked = new Map<string, CallRecord>();
     story.on('deliver', ({ node, life, message }) => {
       const { kind, args } = message as {
         readonly kind?: string;
@@ -79,7 +79,7 @@ export default defineScenario({
     const old = replayAll(story);
     for (let round = 0; round < 3; round++) {
       story.world.declareCalm();
-      await Promise.all([1, 2, 3, 4].map(() => callSomeone(story, asked)));
+      await Promise.all([1, 2, 3, 4].map(() => makeRandomCall(story, asked)));
       const bank = dice.pick(banks);
       story.note(`${bank} crashes, and every message ever sent to it is replayed.`);
       nemesis.crash(bank, { for: 50 });
@@ -90,7 +90,7 @@ export default defineScenario({
       await story.sleep(100);
     }
     nemesis.endAllFaults();
-    await Promise.all([1, 2].map(() => callSomeone(story, asked)));
+    await Promise.all([1, 2].map(() => makeRandomCall(story, asked)));
     await story.sleep(3000);
   },
 });

@@ -3,9 +3,9 @@ import { createKeyring, defineScenario } from '#kit/lab1';
 /** The number of sequential calls on each of the two links. */
 const CALLS = 50;
 /** The first calls on the slow link aren't counted, so the client can measure its latency. */
-const LEARNING = 20;
+const WARMUP_CALLS = 20;
 /** The slow link's minimum round-trip time, in ms. */
-const LONG = 600;
+const SLOW_RTT = 600;
 
 export default defineScenario({
   steps: ['E3'],
@@ -18,7 +18,7 @@ export default defineScenario({
   options: {
     thrift: [
       { from: 1, to: CALLS, messages: 2.2, bytes: 256 },
-      { from: CALLS + LEARNING + 1, to: 2 * CALLS, messages: 2.5, bytes: 256 },
+      { from: CALLS + WARMUP_CALLS + 1, to: 2 * CALLS, messages: 2.5, bytes: 256 },
     ],
   },
   witnesses: {
@@ -48,7 +48,7 @@ export default defineScenario({
       const { args } = message as { readonly args?: { readonly account?: string } };
       story.witness('altered', args?.account === 'mallory' && ++copies === 2);
     });
-    const callAgainAndAgain = async (): Promise<void> => {
+    const makeCalls = async (): Promise<void> => {
       story.world.declareCalm();
       const altered = dice.integer(1, CALLS);
       for (let n = 1; n <= CALLS; n++) {
@@ -62,10 +62,12 @@ export default defineScenario({
     };
 
     story.note(`${CALLS} calls over a fast link.`);
-    await callAgainAndAgain();
-    story.note(`${CALLS} calls over a link with a round trip of ${LONG} ms.`);
+    await makeCalls();
+    story.note(`${CALLS} calls over a link with a round trip of ${SLOW_RTT} ms.`);
     const jitter = dice.between(0, 15);
-    nemesis.setDials({ latency: { kind: 'uniform', min: LONG / 2, max: LONG / 2 + jitter } });
-    await callAgainAndAgain();
+    nemesis.setDials({
+      latency: { kind: 'uniform', min: SLOW_RTT / 2, max: SLOW_RTT / 2 + jitter },
+    });
+    await makeCalls();
   },
 });

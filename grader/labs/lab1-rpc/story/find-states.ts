@@ -58,22 +58,22 @@ export const findStates: FindStates = ({ rule, violation, history }) => {
   // A server may key its records by call ID, or by a client name taken from the ID or `extra`.
   const isInId = (text: string): boolean =>
     id.startsWith(text) && !/\d/.test(id.charAt(text.length));
-  const isBeside = (text: string): boolean =>
+  const isInExtra = (text: string): boolean =>
     Object.values(isFields(extra) ? extra : {}).includes(text);
   const [intent] = history.flatMap(({ event }) =>
     event.type === 'invoke' && event.method === 'intend' && readMemo(event.args[3]) === memo
       ? [event.args[0]]
       : [],
   );
-  const isOfClient = (text: string): boolean =>
+  const belongsToClient = (text: string): boolean =>
     text === id ||
     text === intent ||
-    (text.length >= MIN_NAME_LENGTH && (isInId(text) || isBeside(text)));
+    (text.length >= MIN_NAME_LENGTH && (isInId(text) || isInExtra(text)));
   const describeChange = (one: LinkedEvent): string | undefined => {
     const isElsewhere = 'node' in one.event && one.event.node !== violation.node;
     return isElsewhere && CLIENT_RULES.includes(rule.id)
       ? undefined
-      : describeSavedChange(one, isOfClient);
+      : describeSavedChange(one, belongsToClient);
   };
   // The call's own messages are in the proof already.
   const showsTrigger = (message: Plain): boolean => !isFields(message) || message['id'] !== id;

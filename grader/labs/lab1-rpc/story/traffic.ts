@@ -42,7 +42,7 @@ export function startTraffic(story: BankStory, options: TrafficOptions): Running
   let left = options.calls;
 
   /** Makes calls one at a time. A client runs several of these loops to make concurrent calls. */
-  const callAgainAndAgain = async (node: NodeId, life: number, client: number): Promise<void> => {
+  const runCallLoop = async (node: NodeId, life: number, client: number): Promise<void> => {
     for (;;) {
       await story.sleepWhileStarted(exponential(dice.uniform()) * gap);
       if (left <= 0 || story.isEnding || world.nodes.get(node)?.life?.number !== life) return;
@@ -56,7 +56,7 @@ export function startTraffic(story: BankStory, options: TrafficOptions): Running
   const begin = (node: NodeId, life: number): void => {
     for (let client = 0; client < clients; client++) {
       const together = dice.integer(1, open);
-      for (let i = 0; i < together; i++) void callAgainAndAgain(node, life, client);
+      for (let i = 0; i < together; i++) void runCallLoop(node, life, client);
     }
   };
   for (const node of nodes) begin(node, world.nodes.get(node)?.life?.number ?? 0);

@@ -46,15 +46,15 @@ describe('the lines of an output file', () => {
   });
 
   test('a temporary file is reported as shared only if two tasks write it before its rename', () => {
-    const tell = (run: HandWrittenJob): string | undefined =>
+    const getReport = (run: HandWrittenJob): string | undefined =>
       run.commit('w1', 'out-0', 'cat 1\n').violations[0]?.text;
     const begun = (): HandWrittenJob => reduced().beginWrite('w1', 'cat');
-    expect(tell(begun().beginWrite('w1', 'the'))).toMatch(
+    expect(getReport(begun().beginWrite('w1', 'the'))).toMatch(
       /contents of both out-0 and out-1 were written to tmp-w1\. Can two .* name\?$/,
     );
-    expect(tell(begun())).toMatch(/belongs in out-1\.$/);
+    expect(getReport(begun())).toMatch(/belongs in out-1\.$/);
     const inTurn = begun().commit('w1', 'out-1', 'cat 1\n').beginWrite('w1', 'the');
-    expect(tell(inTurn)).toMatch(/belongs in out-1\.$/);
+    expect(getReport(inTurn)).toMatch(/belongs in out-1\.$/);
   });
 
   test('a file without keys must be empty, and the final newline is optional', () => {

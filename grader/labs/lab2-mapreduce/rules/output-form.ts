@@ -11,7 +11,7 @@ export type Line = { readonly text: string; readonly key: Key };
 export const isFormForgiven = ({ options }: Pick<MonitorContext, 'options'>): boolean =>
   options['forgivesForm'] === true;
 
-function isSameButForForm(found: string, { key, text }: Line): boolean {
+function matchesIgnoringFormat(found: string, { key, text }: Line): boolean {
   if (!found.startsWith(key)) return false;
   const [rest, value] = [found.slice(key.length), text.slice(key.length + 1)];
   const separator = /^[ \t:,;=]+/.exec(rest)?.[0] ?? '';
@@ -30,7 +30,7 @@ export function correctForm(text: string, correct: readonly Line[]): string[] {
   const missing = correct.filter((line) => !present.has(line.text));
   return found.flatMap((line) => {
     if (exact.has(line)) return [line];
-    const i = line === '' ? -1 : missing.findIndex((one) => isSameButForForm(line, one));
+    const i = line === '' ? -1 : missing.findIndex((one) => matchesIgnoringFormat(line, one));
     if (i >= 0) return missing.splice(i, 1).map((one) => one.text);
     return line.trim() === '' ? [] : [line];
   });

@@ -110,7 +110,7 @@ export class RunFacts {
   /** The latest rename request for each destination name. */
   readonly renames = new Map<FileName, { event: EventOf<'send'>; from: FileName }>();
   /** For each file: the first half of every write since the file was last committed as output. */
-  readonly beginnings = new Map<FileName, string[]>();
+  readonly firstHalves = new Map<FileName, string[]>();
   /** When the first fault began, or the first message was lost. */
   firstFaultAt: Millis | undefined;
   /** Whether messages may have been lost or delayed, other than by a crash or a partition. */
@@ -185,8 +185,8 @@ export class RunFacts {
     if (write?.isLast) worker.lastWrite = { event, name: write.name };
     else if (write) {
       worker.fileRequests.set(write.name, event);
-      if (!this.beginnings.get(write.name)?.push(write.text))
-        this.beginnings.set(write.name, [write.text]);
+      if (!this.firstHalves.get(write.name)?.push(write.text))
+        this.firstHalves.set(write.name, [write.text]);
     } else if (rename) {
       worker.fileRequests.set(rename.to, event);
       this.renames.set(rename.to, { event, from: rename.from });
@@ -257,7 +257,7 @@ export class RunFacts {
     const writer = this.world.node(change.by);
     const commit = { ...change, event, request: writer.fileRequests.get(change.name) ?? event };
     this.#watchers.notify('onOutput', commit);
-    this.beginnings.delete(change.from ?? change.name);
+    this.firstHalves.delete(change.from ?? change.name);
     const { created = event, writes = 0 } = this.outputs.get(change.name) ?? {};
     this.outputs.set(change.name, { ...commit, created, writes: writes + 1 });
     // A reduce task with no keys never calls `reduce`, but its worker wasn't idle.

@@ -5,7 +5,7 @@ import { assertTexts } from './assert-arguments.ts';
 
 export const FILE_STORE: NodeId = 'files';
 /** How long a worker waits for the file store before retrying. */
-const ASK_AGAIN: Millis = 200;
+const RETRY_TIMEOUT: Millis = 200;
 
 /** A file's contents. As with an inode, writes in progress continue after a rename. */
 type OpenFile = { text: string; readonly writers: Map<string, NodeId> };
@@ -129,8 +129,8 @@ export function serveFiles(
 export function createFiles(env: Env<FileProtocol>, life: LifeHandle): Files {
   let operations = 0;
   const nextId = (): string => `${life.node}.${life.life}.${operations++}`;
-  const options = { timeout: ASK_AGAIN };
-  const insist = async <T>(ask: () => Promise<T | undefined>): Promise<T> => {
+  const options = { timeout: RETRY_TIMEOUT };
+  const retry = async <T>(ask: () => Promise<T | undefined>): Promise<T> => {
     for (;;) {
       const reply = await ask();
       if (reply !== undefined) return reply;
@@ -139,7 +139,7 @@ export function createFiles(env: Env<FileProtocol>, life: LifeHandle): Files {
   return Object.freeze({
     async read(name: FileName): Promise<string> {
       assertTexts('files.read', { name });
-      const text = await insist(() => env.rpc.call(FILE_STORE, 'ReadFile', { name }, options));
+      const text = await retry(() => env.rpc.call(FILE_STORE, 'ReadFile', { name }, options));
       if (text === null) throw new Error(`there is no input file ${name}`);
       return text;
     },
@@ -153,12 +153,12 @@ export function createFiles(env: Env<FileProtocol>, life: LifeHandle): Files {
         { ...first, isLast: false },
         { ...second, isLast: true },
       ])
-        await insist(() => env.rpc.call(FILE_STORE, 'WriteFile', part, options));
+        await retry(() => env.rpc.call(FILE_STORE, 'WriteFile', part, options));
     },
     rename(from: FileName, to: FileName): Promise<boolean> {
       assertTexts('files.rename', { from, to });
       const args = { operation: nextId(), from, to };
-      return insist(() => env.rpc.call(FILE_STORE, 'RenameFile', args, options));
+      return retry(() => env.rpc.call(FILE_STORE, 'RenameFile', args, options));
     },
   });
 }

@@ -13,7 +13,7 @@ const SLICE: Millis = 10;
  * Uses `total` ms of CPU time, yielding about every 10 ms even on a slow node. A slow worker
  * therefore still answers messages, which distinguishes it from a dead one.
  */
-async function occupy(env: Env, total: Millis): Promise<void> {
+async function consumeCpu(env: Env, total: Millis): Promise<void> {
   for (let left = total, slice = 1; left > 0;) {
     const began = env.now();
     const work = Math.min(slice, left);
@@ -34,7 +34,7 @@ export function createSimulatedJob(env: Env, life: LifeHandle, app: App, plan: P
       assertTexts('job.map', { input, text });
       const run = ++runs;
       life.probe('map', { run, input, length: text.length });
-      await occupy(env, text.length * COST.character);
+      await consumeCpu(env, text.length * COST.character);
       const pairs = app.map(input, text);
       life.probe('mapped', { run, input });
       return pairs;
@@ -43,7 +43,7 @@ export function createSimulatedJob(env: Env, life: LifeHandle, app: App, plan: P
       assertTexts('job.reduce', { key });
       assertValues(values);
       life.probe('reduce', { key, count: values.length });
-      await occupy(env, values.length * COST.value);
+      await consumeCpu(env, values.length * COST.value);
       const value = app.reduce(key, values);
       life.probe('reduced', { key, count: values.length });
       return value;

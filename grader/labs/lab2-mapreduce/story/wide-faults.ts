@@ -78,7 +78,7 @@ export function crashDuringWrite(story: MapReduceStory): void {
 }
 
 /** Stop early if the program polls very often, or doesn't retry the task for a minute. */
-const MAX_STRIKING = { lull: 60_000, events: 200_000 } as const;
+const CRASH_LIMITS = { lull: 60_000, events: 200_000 } as const;
 
 /**
  * Starts a job in which one task crashes each worker that begins it. With `death`, all but one of
@@ -103,6 +103,6 @@ export async function strikeOneTask(
       name === task && (task === 'reduce' || (data as { input: string }).input === 'file-0'),
   });
   const isDone = (): boolean =>
-    story.isDone || strikes.length >= max || story.world.kernel.eventCount > MAX_STRIKING.events;
-  await waitWhileProgressing(story, { progress: () => strikes.length, isDone, ...MAX_STRIKING });
+    story.isDone || strikes.length >= max || story.world.kernel.eventCount > CRASH_LIMITS.events;
+  await waitWhileProgressing(story, { progress: () => strikes.length, isDone, ...CRASH_LIMITS });
 }
