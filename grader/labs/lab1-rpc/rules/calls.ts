@@ -33,7 +33,7 @@ export type Call = {
   lastReplySent?: EventOf<'send'>;
   /** The replies that reached the client with one of this call's IDs, before the call ended. */
   readonly receivedReplies: ReceivedReply[];
-  /** The first untouched reply to the latest incarnation that got one, even if the call ended. */
+  /** The first untouched reply, even to an ended call. The first after a restart replaces it. */
   firstReplyInLife?: EventOf<'deliver'>;
   settled?: EventOf<'return'>;
   /** A call is over once it returns or its node crashes. An intent is over once it's forgotten. */

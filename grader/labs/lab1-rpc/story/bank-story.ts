@@ -26,7 +26,7 @@ import { createCallNamer } from './message-names.ts';
 type WithoutMemo<M extends Method> = Omit<Args<M>, 'memo'> & { memo?: string };
 type CallOptions = { within?: Millis; client?: number; to?: NodeId };
 
-/** A startup this long counts as slow. A few saves take less, so faults can still hit them. */
+/** The threshold for a slow startup. One that only makes a few saves still gets faults. */
 const MAX_QUICK_START: Millis = 10;
 
 /** The scenario API for Lab 1: starts banks and clients, and gives each call a unique memo. */

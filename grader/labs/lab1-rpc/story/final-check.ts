@@ -23,7 +23,7 @@ export async function runFinalCheck(story: BankStory, scenario: Scenario): Promi
   const step = lastStepOf(scenario);
   story.isEnding = true;
   const hasSlowBank = story.inventory.listNodes(({ think = 0 }) => think > MAX_THINK).length > 0;
-  // Ending the faults starts the time limit, which such a bank or a client without retries misses.
+  // Ending the faults starts a deadline that a slow bank or a client without retries would miss.
   if (hasSlowBank || step < 'A3') {
     await story.waitForCalls();
     if (hasSlowBank || story.openCalls.size > 0) return;

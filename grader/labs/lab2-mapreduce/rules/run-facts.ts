@@ -113,7 +113,7 @@ export class RunFacts {
   readonly firstHalves = new Map<FileName, string[]>();
   /** When the first fault began, or the first message was lost. */
   firstFaultAt: Millis | undefined;
-  /** Whether messages may have been lost or delayed, other than by a crash or a partition. */
+  /** Whether a fault other than a crash has occurred, so messages may be lost or late. */
   isDisturbed = false;
   coordinator: NodeId | undefined;
   /** Each start of the coordinator, and when it next crashed. */
