@@ -192,7 +192,7 @@ describe('answers-eventually', () => {
     expect(blame(deaf)[0]).toBe('c1');
   });
 
-  test('requires no answer while the server is down, a fault is active or messages are lost', () => {
+  test('requires no answer during a server outage, a fault or message loss', () => {
     const down = new HandWrittenBankRun().crash('bank').call('c1', 'm1').calm();
     expect(askAgain(down, 9000).brokenRules).toEqual([]);
     const fault = {

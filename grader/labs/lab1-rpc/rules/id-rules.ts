@@ -40,13 +40,13 @@ function checkWireFormat(event: EventOf<'send'>, { report }: Context): void {
 }
 
 /** Mentions a restart if the same node sent both requests and restarted between them. */
-const describeRestart = (first: Request, request: Request): string =>
+const restartText = (first: Request, request: Request): string =>
   first.node !== request.node || first.life === request.life ? '' : ', before and after a restart';
 
 function reportChangedId(first: Request, request: Request, { report }: Context): void {
   const name = request.call ? describeCall(request.call) : `${request.method} ${request.memo}`;
   const ids = `${first.id} and ${request.id}`;
-  const text = `Two requests for ${name} have different IDs: ${ids}${describeRestart(first, request)}.`;
+  const text = `Two requests for ${name} have different IDs: ${ids}${restartText(first, request)}.`;
   report('one-call-one-id', request.node, text, [citeRequest(first), citeRequest(request)]);
 }
 
@@ -55,6 +55,6 @@ function reportSharedId(first: Request, request: Request, { report }: Context): 
     call ? describeCall(call) : `${method} ${memo} of ${node}`;
   const text =
     `Two calls, ${whose(first)} and ${whose(request)}, have the same ID: ` +
-    `${request.id}${describeRestart(first, request)}.`;
+    `${request.id}${restartText(first, request)}.`;
   report('one-id-one-call', request.node, text, [citeRequest(first), citeRequest(request)]);
 }

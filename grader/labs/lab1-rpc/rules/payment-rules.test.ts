@@ -97,7 +97,7 @@ describe('put-is-idempotent', () => {
     ]);
   });
 
-  test('accepts a repeated receipt, a real conflict, and a declined payment that is later paid', () => {
+  test('accepts a repeated receipt, a real conflict, and a payment after a decline', () => {
     const costly = { ...rent, payment: 'car', amount: 15 };
     const run = pay(puts(rent, rent, { ...rent, to: 'carol' }, costly, costly), 'm1');
     answer(answer(run, 'm2', { status: 'paid', receipt: 2 }), 'm3', {

@@ -39,7 +39,7 @@ describe('refusals', () => {
     return run.at(100).deliver(run.refuse('m1'));
   };
 
-  test('reports a request sent after a refusal arrives, but not one sent at the same instant', () => {
+  test('reports a request sent after a refusal arrives, but not at the same instant', () => {
     const [early, late] = [refused(), refused().at(400)];
     for (const run of [early, late]) run.request('m1');
     expect([early.brokenRules, late.brokenRules]).toEqual([[], ['quiet-after-end']]);

@@ -63,11 +63,9 @@ export default defineScenario({
 
     const kept = NODES.flatMap((from) => copyFirstMessages(story, from));
     story.note('One call per client returns unknown, and will never be retried.');
-    const abandoned = NODES.map(() => story.nextMemo());
-    const unheard = nemesis.drop({ from: 'bank', where: story.matchCalls(...abandoned) });
-    await Promise.all(
-      NODES.map((node, i) => setOwner(story, node, abandoned[i], { within: 4500 })),
-    );
+    const stale = NODES.map(() => story.nextMemo());
+    const unheard = nemesis.drop({ from: 'bank', where: story.matchCalls(...stale) });
+    await Promise.all(NODES.map((node, i) => setOwner(story, node, stale[i], { within: 4500 })));
     await story.sleep(LAST_REPLY);
     unheard.lift();
     for (const others of isLongRun(story) ? LONG : SHORT) {

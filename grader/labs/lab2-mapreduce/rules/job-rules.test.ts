@@ -45,7 +45,7 @@ describe('the lines of an output file', () => {
     expect(reduced().writeWhole('w1', 'out-0', text).brokenRules).toContain(rule);
   });
 
-  test('a temporary file is reported as shared only if two tasks write it before its rename', () => {
+  test('a temporary file counts as shared only if two tasks write it before its rename', () => {
     const getReport = (run: HandWrittenJob): string | undefined =>
       run.commit('w1', 'out-0', 'cat 1\n').violations[0]?.text;
     const begun = (): HandWrittenJob => reduced().beginWrite('w1', 'cat');
