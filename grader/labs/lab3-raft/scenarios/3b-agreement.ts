@@ -7,7 +7,7 @@ export default defineScenario({
   note: '12-raft-log#commit',
   cites: 'Raft §5.3',
   shape: 'story',
-  witnesses: { agreed: 'three servers applied six commands in sequence' },
+  witnesses: { agreed: 'all servers applied six commands in sequence' },
   async run(story) {
     story.startServers(varyClusterSize(story));
     await story.healCluster();

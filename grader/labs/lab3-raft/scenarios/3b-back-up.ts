@@ -41,7 +41,7 @@ export default defineScenario({
     const theirs = lastIndexOnDisk(story, friend);
 
     const leader = await story.waitForLeader({ above: term, among: others });
-    story.note(`${leader} leads the others, and accepts the same number of commands.`);
+    story.note(`${leader} leads the others, and accepts ${MANY} commands.`);
     if (leader !== undefined) await proposeBatch(story, leader, MANY);
     await reachAgreement(story, 3);
     const apart = story.isAppliedBy(MANY, 3) && !story.isAppliedBy(MANY, 4);

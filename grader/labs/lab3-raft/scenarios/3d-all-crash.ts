@@ -10,7 +10,7 @@ export default defineScenario({
   extraRules: ['log-is-trimmed'],
   options: { logEntries: 22 },
   witnesses: {
-    restored: 'all three services were restored from snapshots after a restart, twice',
+    restored: 'all services were restored from snapshots after a restart, twice',
     behind: 'a server crashed with log entries after its snapshot',
   },
   async run(story) {

@@ -42,7 +42,7 @@ export class Stage {
     this.#group.members = members;
     const who =
       members.length === this.cast.length ? 'All servers' : `Only ${members.toSorted().join(', ')}`;
-    this.story.note(`${who} can communicate now.`);
+    this.story.note(`${members.length === 0 ? 'No servers' : who} can communicate now.`);
   }
 
   /** Connects only a bare majority that includes `wanted` and, if possible, excludes `unwanted`. */

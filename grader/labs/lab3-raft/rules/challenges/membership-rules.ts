@@ -217,9 +217,10 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     if (left?.life !== server.life || left.term !== term) return;
     if (this.#newest(server).index !== left.index) return;
     const since = server.awakeTime(now.at) - left.awake;
-    if (since <= MAX_TIME_AFTER_REMOVAL) return;
+    if (since * Math.min(1, server.clock.slowestSince(left.now.at)) <= MAX_TIME_AFTER_REMOVAL)
+      return;
     const text =
-      `${server.id} still acts as leader of term ${term}, ${formatMs(since)} (by its own clock) ` +
+      `${server.id} still acts as leader of term ${term}, ${formatMs(since)} (excluding pauses) ` +
       `after it applied its own removal. The limit is ${formatMs(MAX_TIME_AFTER_REMOVAL)}.`;
     this.report('leaves-when-removed', server.id, text, [left.now, now]);
   }
