@@ -25,9 +25,12 @@ export class StepEvidence {
   readonly #shards = new Map<number, Shard>();
   /** The shard of the call that ends now. */
   #shard: Shard | undefined;
+  /** For a request without a clerk, only suspect steps are cited. */
+  #isClerkCall = false;
 
   observe(event: TraceEvent): void {
     this.#shard = event.type === 'return' ? this.#shards.get(event.call) : undefined;
+    this.#isClerkCall = event.type === 'return' && event.method === 'call';
     if (event.type === 'deliver') this.#recordStep(event);
     if (event.type === 'send') this.#recordHandover(event);
     if (event.type === 'invoke' && (event.method === 'call' || event.method === 'ask'))
@@ -91,7 +94,8 @@ export class StepEvidence {
       .filter((one) => one.step.method === 'InstallShard' && isDuplicate(one))
       .toSorted((a, b) => a.step.args.num - b.step.args.num)
       .at(-1);
-    const steps = all.filter((one, i) => one === install || i >= all.length - MAX_STEPS);
+    const latest = this.#isClerkCall ? all.slice(-MAX_STEPS) : [];
+    const steps = all.filter((one) => one === install || latest.includes(one));
     return [...events, ...steps.map(({ evidence }) => evidence)].toSorted((a, b) => a.at - b.at);
   }
 }
