@@ -1,4 +1,4 @@
-/** A hand-written run of the store: clients, their messages, and what the log brings. */
+/** Builds traces of calls, messages and log entries for testing Lab 4's rules. */
 import type { Millis, NodeId, Plain } from '#harness';
 import type {
   CallOptions,
@@ -34,7 +34,7 @@ export const UNKNOWN = { status: 'unknown' } as const;
 export const REFUSED = { status: 'not-leader' } as const;
 export const EXPIRED = { status: 'session-expired' } as const;
 
-/** A call of a story that is open. */
+/** A call that hasn't returned yet. */
 export type OpenCall = {
   readonly node: NodeId;
   readonly life: number;
@@ -44,11 +44,11 @@ export type OpenCall = {
 
 export const SERVERS = ['n1', 'n2', 'n3'];
 
-/** The rules of Raft below are tested on their own: here, entries come out of nowhere. */
+/** Omits Raft's monitor, which has its own tests, because these traces don't run Raft. */
 const monitorsAbove = ({ monitors }: RuleBook): readonly MonitorFactory[] =>
   monitors.filter(({ rules }) => !rules.some((id) => id.startsWith('raft/')));
 
-/** In most runs, clerks make up their names, as they may before step C3. */
+/** In most of these tests, clerks choose their own IDs, which is allowed before step C3. */
 const rulesForOwnNames: RuleBook = {
   ...lab4Rules,
   monitors: lab4Rules.monitors.filter((monitor) => monitor !== givenNameMonitor),
@@ -75,7 +75,7 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
     return this.#ruleBook.rules.map(({ id }) => id).filter((id) => broken.has(id));
   }
 
-  // ---- Stories ----
+  // ---- Calls ----
 
   protected invoke(node: NodeId, method: string, ...args: readonly unknown[]): OpenCall {
     const call = { node, life: this.life(node), call: this.next(), method };
@@ -83,17 +83,17 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
     return call;
   }
 
-  /** A clerk begins a call. */
+  /** Starts a call through a clerk. */
   call(client: NodeId, operation: Operation, options: CallOptions = {}, clerk = 0): OpenCall {
     return this.invoke(client, 'call', clerk, operation, options);
   }
 
-  /** A client begins a single request, without a clerk. */
+  /** Starts a single request, without a clerk. */
   ask(client: NodeId, server: NodeId, operation: Operation, within: Millis = 1000): OpenCall {
     return this.invoke(client, 'ask', server, operation, within);
   }
 
-  /** The story is told how a call ended. */
+  /** Makes a call return `outcome`. */
   end(call: OpenCall, outcome: Outcome | ClientRequestReply | null): this {
     return this.emit({ type: 'return', ...call, value: outcome as Plain });
   }
@@ -106,7 +106,7 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
     return this.emit({ type: 'return', ...this.invoke(store, 'execute', operation), value });
   }
 
-  // ---- The wire ----
+  // ---- Messages ----
 
   send(from: NodeId, to: NodeId, method: string, args: unknown): SentMessage {
     const call = this.next();
@@ -114,13 +114,13 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
     return { ...this.emitSend(from, to, message, false), method, call };
   }
 
-  /** With a session, a clerk sends it: `a 1` is the first call of client a. */
+  /** Sends a ClientRequest. A `session` of 'a 1' means client ID a, sequence number 1. */
   request(from: NodeId, to: NodeId, operation: Operation, session?: string): SentMessage {
     const args: ClientRequestArgs = { operation, ...(session && { session: toSession(session) }) };
     return this.send(from, to, 'ClientRequest', args);
   }
 
-  /** The network delivers a message once more. */
+  /** Delivers a duplicate of a message. */
   deliverCopy({ id, from, to, message, ...rest }: SentMessage): ArrivedRequest {
     const delivery = this.next();
     const event = { node: to, life: this.life(to), from, id, copy: 1, delivery, message };
@@ -130,16 +130,16 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
 
   // ---- The log ----
 
-  /** A command comes out of the log on these servers, as the next entry. */
+  /** Applies a command as the next log entry on these servers. */
   apply(command: Plain, servers: readonly NodeId[] = SERVERS): this {
     this.#lastIndex++;
     for (const server of servers) this.probe(server, 'apply', { index: this.#lastIndex, command });
     return this;
   }
 
-  // ---- Correct programs at work ----
+  // ---- Complete calls ----
 
-  /** A call of a clerk from its begin to its end; the operation found `answer`. */
+  /** Emits all the events of a successful clerk call that returns `answer`. */
   complete(client: NodeId, operation: Operation, answer: Value, session: string): this {
     const call = this.call(client, operation);
     const sent = this.request(client, 'n1', operation, session);
@@ -149,7 +149,7 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
     return this.end(call, ok(answer));
   }
 
-  /** A single request from its begin to its end. */
+  /** Like `complete`, but for a single request without a clerk. */
   completeAsk(client: NodeId, operation: Operation, answer: Value): this {
     const call = this.ask(client, 'n1', operation);
     const came = this.deliver(this.request(client, 'n1', operation));
@@ -159,7 +159,7 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
   }
 }
 
-/** n1 has led term 1 for a while, and nothing disturbs it. */
+/** A run in which n1 is the established leader of term 1. */
 export class LedRun extends HandWrittenKvRun {
   constructor() {
     super();

@@ -1,4 +1,4 @@
-/** The rule book of Lab 4: the rules of the Raft below come first. */
+/** Lab 4's rules and monitors. The rules for the underlying Raft come first. */
 import type { RuleBook } from '../../../kit/monitor.ts';
 import { answerRules } from './log/answer-rules.ts';
 import { clerkRules } from './progress/clerk-rules.ts';
@@ -39,7 +39,7 @@ const groups = [
   progressRules,
 ];
 
-/** Only part D checks these, so they are a monitor of their own: that of no other part. */
+/** These have a separate monitor, because only Part D needs to run them. */
 const readGroups = [readRules, sessionReadRules];
 
 export const lab4Rules: RuleBook = {

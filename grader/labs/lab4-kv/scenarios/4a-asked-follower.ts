@@ -14,7 +14,7 @@ export default defineScenario({
     story.startClients(['c1', 'c2', 'c3']);
     if (!(await story.makeLeader('n1'))) return;
     await story.askPut('c1', 'n1');
-    // By this entry, a server that follows knows who leads.
+    // Once n2 has applied an entry, it knows who the leader is.
     await story.until(() => story.lastApplied('n2') > 0, 1000);
     const answers = { from: 'n1', to: 'n2', kind: 'rpc-reply', method: 'ClientRequest' } as const;
     const slow = nemesis.delay({ ...answers, times: 1 }, 300);

@@ -18,8 +18,8 @@ export default defineScenario({
     await story.askPut('c1', old);
     const term = story.leaderTerm();
     const others = story.otherServers(old);
-    // It learns late that its write is committed. Soon after that, the others elect another leader:
-    // what was committed a moment ago does not say who leads now.
+    // Delay the acknowledgments, so that the leader commits its write shortly before it is deposed.
+    // A recent commit doesn't prove that a server is still the leader.
     const acknowledgments = { from: others, to: old, kind: 'rpc-reply' } as const;
     nemesis.delay({ ...acknowledgments, method: 'AppendEntries' }, 200);
     const second = story.askPut('c1', old);
@@ -33,7 +33,7 @@ export default defineScenario({
     if (next === undefined) return;
     const written = await story.askPut('c2', next);
     story.witness('asked', written?.status === 'ok');
-    // A compare-and-set that finds another value than it expects is a read, too.
+    // A compare-and-set that fails is effectively a read, so it must not be stale either.
     const other = { op: 'cas', key: 'x', expected: 'other', value: story.nextValue() } as const;
     await Promise.all([story.askGet('c1', old), story.ask('c1', old, other)]);
     for (const cut of cuts) cut.lift();

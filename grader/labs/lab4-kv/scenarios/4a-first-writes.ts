@@ -24,7 +24,7 @@ export default defineScenario({
       replies.every((reply) => reply?.status === 'ok'),
     );
     const [follower = ''] = story.otherServers(leader);
-    // It refuses the request, or passes it on.
+    // The follower may either reject the request or forward it.
     await story.askPut('c2', follower);
     await story.askGet('c2', leader);
   },

@@ -3,7 +3,7 @@ import { OVER_256, isNthSeed } from '#kit/wide';
 
 const REQUESTS = 20;
 
-/** Hundreds of puts, or puts that look alike, arrive together. */
+/** Sends hundreds of concurrent puts on seed 2, and puts that are easy to confuse on seed 3. */
 async function sendBurst(story: KvStory, leader: string): Promise<void> {
   const many = Array.from({ length: isNthSeed(story, 2) ? OVER_256 : 0 }, (_, i) => {
     return { op: 'put', key: `k${i % 65}`, value: story.nextValue() } as const;

@@ -18,7 +18,7 @@ export default defineScenario({
     story.witness('meanwhile');
     const waiting = story.ask('c1', 'n1', pickOperation(story, first), 400);
     await Promise.all([waiting, story.askGet('c2', 'n1', 400)]);
-    // Whatever n1 had promised alone is lost with it.
+    // If n1 acknowledged the write without a majority, this crash may lose it.
     story.crash('n1');
     story.restart('n3', 'n4', 'n5');
     const next = await story.waitForLeader({ among: ['n2', 'n3', 'n4', 'n5'] });

@@ -19,7 +19,7 @@ export default defineScenario({
     await story.sleep(20);
     story.restart(...servers);
     if (!(await story.makeLeader('n1'))) return;
-    // The old entries come out of the log with the first new one.
+    // Committing the first new entry also applies the old ones again, while these requests wait.
     story.witness('again');
     await Promise.all([story.askAppend('c2', 'n1'), story.askGet('c1', 'n1')]);
     await story.askAppend('c2', 'n1');

@@ -8,7 +8,7 @@ import {
 } from '#kit/lab4';
 import { OVER_1024, isNthSeed } from '#kit/wide';
 
-/** 'constructor' is a key like any other, and an empty text is not nothing. */
+/** Includes names that plain objects inherit, which must work like any other key. */
 const KEYS = ['x', 'constructor', 'hasOwnProperty'] as const;
 
 async function fillStore(story: KvStory): Promise<void> {
@@ -42,7 +42,7 @@ export default defineScenario({
       await story.execute('s1', { op: 'put', key, value: null });
       await story.execute('s1', { op: 'cas', key, expected: null, value: story.nextValue() });
       await story.execute('s1', { op: 'get', key });
-      // An empty text is a value, whichever operation writes it.
+      // The empty string is distinct from null, whichever operation writes it.
       await story.execute('s1', { op: 'put', key, value: null });
       await story.execute('s1', { op: 'cas', key, expected: '', value: story.nextValue() });
       await story.execute('s1', { op: 'append', key, value: '' });

@@ -24,7 +24,7 @@ export default defineScenario({
     story.startClients(['c1', 'c2', 'c3']);
     const first = await story.waitForLeader();
     const until = story.now() + BUSY;
-    // Without sessions, a copy of a request would be executed again. So the network makes none.
+    // The network doesn't duplicate messages here: without sessions, a duplicate would be executed.
     void isolateLeaders(story, until);
     if (dice.chance(0.5)) strikeStore(story, followRun(story, { for: BUSY }), []);
     const operations = new OperationDice(story, drawStoreKeys(dice, 3));

@@ -25,7 +25,7 @@ export default defineScenario({
     await story.sleep(20);
     await writeTwice();
     story.witness('restarted');
-    // The servers may know the number of a call that ended with unknown: the next needs another.
+    // A call that returned unknown may have been executed, so the next needs a new sequence number.
     const unheard = story.nemesis.drop(matchClientReplies({ to: 'c2' }));
     await story.put('c2', { within: 400 });
     unheard.lift();

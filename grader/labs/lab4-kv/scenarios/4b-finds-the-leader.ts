@@ -25,14 +25,14 @@ export default defineScenario({
 });
 
 /**
- * A clerk asks a leader that is already deposed, and that can only reply `unknown` when it learns
- * of that: another server knows the answer. Returns the new leader.
+ * Has a clerk read from a deposed leader, which can only reply `unknown` once it finds out. The
+ * clerk must then try a different server. Returns the new leader.
  */
 async function readWhileDeposed(story: KvStory, old: NodeId): Promise<NodeId | undefined> {
   const others = story.otherServers(old);
   const cut = story.nemesis.beginFault({ kind: 'halves', groups: [[old], others] });
   const next = await story.waitForLeader({ among: others, above: story.leaderTerm() });
-  // Not a write: before step B3, a write that is requested twice is executed twice.
+  // Use a read, because before step B3 a retried write may be executed twice.
   const read = story.get('c1');
   await story.sleep(20);
   cut.end();

@@ -13,7 +13,7 @@ export default defineScenario({
     const servers = story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2']);
     const leader = (await story.waitForLeader()) ?? 'n1';
-    // Most mistakes need no long run. The first seed shows them in one that is quick to shrink.
+    // Most bugs don't need a long run, so seed 1 uses a short one that is quick to shrink.
     const isShort = isNthSeed(story, 1);
     // Every second seed also duplicates the registration and the first call.
     const skipsFirst = seedNumber(story) % 2 === 1;

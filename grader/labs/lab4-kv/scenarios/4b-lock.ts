@@ -28,10 +28,10 @@ export default defineScenario({
     copy.lift();
     loss.lift();
     const outcome = await taken;
-    // The owner gives the lock back; a second owner would take it away from the first.
+    // c1 releases the lock only if it was told that it had acquired it.
     if (outcome.status === 'ok' && outcome.answer === null)
       await story.cas('c1', 'c1.', null, { key: 'lock' });
-    // c2 was told that it did not get the lock. A late copy of its request must not get it, either.
+    // c2 was told that it didn't get the lock, so a late duplicate must not acquire it.
     copy.release();
     await story.sleep(50);
     await story.cas('c2', null, 'c2.again.', { key: 'lock' });

@@ -24,7 +24,7 @@ export default defineScenario({
     story.crash(...away);
     const within = story.dice.integer(500, 1500);
     const outcomes = await Promise.all([
-      // Before step B3, an append that is requested twice would be executed twice.
+      // Use a put, because before step B3 a retried append may be executed twice.
       story.put('c1', { within }),
       story.get('c2', { within: 2 * within }),
     ]);
@@ -33,13 +33,13 @@ export default defineScenario({
     const next = await story.get('c4');
     story.witness('executed', next.status === 'ok' && next.answer !== first);
     await story.append('c4');
-    // No server has seen the number of its first call.
+    // No server saw c3's first call, so its sequence numbers have a gap.
     await story.put('c3');
     await callDuringOutage(story);
   },
 });
 
-/** A clerk neither gives up nor falls asleep, however long all servers are away. */
+/** A clerk must keep retrying, with a bounded backoff, however long the servers are down. */
 async function callDuringOutage(story: KvStory): Promise<void> {
   // With a timeout of 300 ms, the longest outage takes more than a thousand tries.
   const outage = isNthSeed(story, 2) ? 340_000 : drawDuration(story.dice, 4000, 150_000);
@@ -50,7 +50,7 @@ async function callDuringOutage(story: KvStory): Promise<void> {
   await Promise.all(calls);
 }
 
-/** A first call may need several requests, which share its time: only those for a name arrive. */
+/** Lets c3 register late and drops its put. Both requests must fit within one deadline. */
 async function callOutOfReach(story: KvStory): Promise<void> {
   const { nemesis } = story;
   const lost = nemesis.drop(matchClientRequests({ from: 'c3' }));

@@ -22,7 +22,7 @@ export default defineScenario({
     while (story.now() < BUSY - 500) {
       const leader = await story.waitForLeader();
       if (leader === undefined) break;
-      // The leader keeps a client and one other server.
+      // The leader's side of the partition has one other server and one client.
       const others = dice.shuffled(story.otherServers(leader));
       const clients = dice.shuffled(story.clientIds);
       const minority = [leader, ...others.slice(0, 1), ...clients.slice(0, 1)];
@@ -32,7 +32,7 @@ export default defineScenario({
       const next = await story.waitForLeader({ among: others.slice(1), above: story.leaderTerm() });
       await story.sleep(dice.between(50, 250));
       if (next !== undefined) {
-        // A clerk may wait for one reply longer than this cut lasts. So these requests need none.
+        // Bypass the clerks, whose timeout for a single request may outlast the partition.
         await story.askPut(majority.at(-1) ?? '', next, 100);
         await story.askGet(minority.at(-1) ?? '', leader, 100);
       }

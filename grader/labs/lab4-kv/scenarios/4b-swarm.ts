@@ -30,7 +30,7 @@ export default defineScenario({
     });
     const servers = story.startServers(dice.pick([3, 3, 5]));
     story.startClients(['c1', 'c2', 'c3'], 2);
-    // Lossy enough to ask again, and no more: where nothing is answered, nothing is found.
+    // Lose just enough messages to cause retries. Calls that never succeed reveal no bugs.
     nemesis.setDials({
       loss: dice.pick([0, 0.02, 0.08]),
       duplication: dice.between(0, 0.2),

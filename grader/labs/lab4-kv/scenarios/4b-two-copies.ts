@@ -18,7 +18,7 @@ export default defineScenario({
     const current = story.nextValue();
     await story.put('c2', {}, current);
     const before = lastIndexOnDisk(story, 'n1');
-    // All have the entry, and nobody knows that it is committed.
+    // The entry reaches every log, but n1 gets no acknowledgments and can't commit it.
     nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
     const repeated = story.call('c1', pickOperation(story, current));
     const isCopied = (): boolean => ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before);

@@ -23,7 +23,7 @@ export default defineScenario({
     const before = lastIndexOnDisk(story, 'n1');
     const unheard = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
     const waiting = story.askAppend('c3', 'n1', 8000);
-    // In every other run, the snapshot has this write, and comes before n1 loses patience.
+    // On even seeds, the snapshot includes this write and arrives before n1 times out the request.
     const isCopied = seedNumber(story) % 2 === 0;
     const slow = isCopied && nemesis.beginFault({ kind: 'skew', node: 'n1', rate: 0.1 });
     if (isCopied)
@@ -32,7 +32,7 @@ export default defineScenario({
       );
     const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
     unheard.lift();
-    // n1 cannot commit it; then c1 asks another server.
+    // n1 can't commit this call, so c1 retries at a different server.
     await story.call('c1', pickOperation(story, first));
     copy.lift();
     for (let i = 0; i < 70; i++) await story.append('c2');
@@ -46,7 +46,7 @@ export default defineScenario({
     story.witness('installed', isInstalled);
     if (slow) {
       await Promise.race([waiting, story.sleep(500)]);
-      // A timer that was set by the slow clock would stay slow.
+      // Restart n1 to discard the timers that it set while its clock was slow.
       story.crash('n1');
       slow.end();
       story.restart('n1');

@@ -18,17 +18,17 @@ export default defineScenario({
     const servers = story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2', 'c3', 'c4']);
     await story.waitForLeader();
-    // So the first answer is an empty text, which is not nothing.
+    // The next call's saved result will be the empty string, which must not be confused with null.
     await story.put('c1', {}, '');
     const unheard = nemesis.drop(
       matchClientReplies({ to: 'c1', where: ({ status }) => status === 'ok' }),
     );
     const repeated = story.call('c1', pickOperation(story, ''));
     await story.waitForProgress(() => unheard.count > 0);
-    // From now on c1 asks in vain: no copy of its request comes into the log behind the snapshot.
+    // Isolate c1, so that none of its retries enters the log after the snapshot.
     const mute = nemesis.isolate('c1');
     await writeUntilSnapshot(story, servers, () => Promise.all([story.put('c2'), story.put('c3')]));
-    // No snapshot knows this session yet.
+    // This session is newer than the snapshots.
     await story.append('c4', { key: 'y' });
     story.crash(...servers);
     await story.sleep(20);

@@ -23,7 +23,7 @@ export default defineScenario({
     story.startClients(['c1'], CLERKS);
     await story.waitForLeader();
     for (let clerk = 0; clerk < CLERKS; clerk++) await story.put('c1', { clerk });
-    // Those that called last come first: their sessions are known, and so they push none out.
+    // Go in reverse, so that the surviving sessions are used before new registrations evict them.
     for (let clerk = CLERKS - 1; clerk >= 0; clerk--) await story.put('c1', { clerk });
     story.witness('all');
     if (isNthSeed(story, 2)) await registerHundreds(story);

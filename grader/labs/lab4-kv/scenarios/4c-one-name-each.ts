@@ -35,7 +35,7 @@ export default defineScenario({
       story.append('c2', { clerk, key: `k${clerk}` }),
     );
     await story.waitForProgress(() => registrations >= CLERKS);
-    // It registers with n1, which still believes that it leads.
+    // c1 tries to register with n1, which still believes that it is the leader.
     const last = story.append('c1');
     await story.waitForProgress(() => atFirst > 0);
     await story.sleep(30);
@@ -44,12 +44,12 @@ export default defineScenario({
     await Promise.all([last, ...others]);
     await story.append('c1');
     for (let clerk = 0; clerk < CLERKS; clerk++) await story.append('c2', { clerk });
-    // Then n1 has all entries, too, and can be elected.
+    // Give n1 time to catch up, so that it can be elected.
     await story.sleep(200);
     story.crash(...servers);
     await story.sleep(50);
     story.restart(...servers);
-    // Nobody asks for a name until n1 leads: its next registration is the first since the restart.
+    // No clerk registers until n1 is leader, so c4's registration is its first since the restart.
     if (!(await story.makeLeader('n1'))) return;
     story.witness('again');
     await story.append('c4');

@@ -11,7 +11,7 @@ import {
 } from '#kit/lab4';
 import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
 
-/** The data of one seed is more than a datagram holds. That of another has keys that look alike. */
+/** Writes more data than fits in a datagram on seed 2, and easily confused keys on seed 3. */
 async function writeUnusualData(story: KvStory, leader: string): Promise<void> {
   if (isNthSeed(story, 2)) {
     for (const append of createLongestValue(story, 'long')) await story.call('c1', append);
@@ -46,8 +46,8 @@ export default defineScenario({
     for (const key of keys) await story.put('c1', { key }, operations.drawAwkwardValue());
     await writeUnusualData(story, leader);
     for (let i = 0; i < 30; i++) await story.put('c1');
-    // They come out of the log together, so a snapshot often falls between two of them. Without a
-    // session, no server can see that it executes one twice.
+    // These entries are applied together, so a snapshot often falls between two of them. They have
+    // no session, so duplicate detection can't hide an entry that is applied twice.
     for (let i = 0; i < 16; i++)
       await Promise.all(Array.from({ length: 4 }, () => story.askAppend('c2', leader)));
     await story.append('c3');
@@ -55,7 +55,7 @@ export default defineScenario({
     story.crash(...servers);
     await story.sleep(50);
     story.restart(...servers);
-    // It asks for a name now, and must not get that of another clerk.
+    // c4 registers now, and must not get an ID that was assigned before the crash.
     await story.append('c4');
     await story.append('c3');
   },

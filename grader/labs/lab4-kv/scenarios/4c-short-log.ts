@@ -22,7 +22,7 @@ export default defineScenario({
     const write = async (client: string, keys = 'k'): Promise<void> => {
       for (let i = 0; i < 40; i++) {
         const options = { key: `${keys}${i % 7}` };
-        // Some keys are removed while a server is away: they must not come back with it.
+        // Delete some keys while the server is isolated. Installing the snapshot must remove them.
         await (i > 35 ? story.put(client, options, null) : story.put(client, options));
       }
     };

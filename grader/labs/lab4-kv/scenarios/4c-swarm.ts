@@ -62,7 +62,7 @@ export default defineScenario({
         within: 1500,
       });
       if (!story.clientIds.includes('c4') && dice.chance(0.5)) {
-        // With so many, the servers forget some of the busy clerks, or all.
+        // These extra clerks can make the servers evict some or all of the active sessions.
         const clerks = dice.integer(14, CROWD);
         story.startClients(['c4'], clerks);
         const send = (): void => void sendCrowd(story, 'c4', { clerks, within: 1500 });

@@ -18,7 +18,7 @@ export default defineScenario({
     if (!(await story.makeLeader('n1'))) return;
     await story.askPut('c1', 'n1');
     await story.until(() => story.isApplied(story.lastApplied('n1')), 1000);
-    // n5 asks n1 for an index now, and receives it after the next write.
+    // n5 asks n1 for a read index now, but gets the reply only after the next write.
     const replies = nemesis.hold({ from: 'n1', to: 'n5', kind: 'rpc-reply' });
     const earlier = story.askGet('c2', 'n5');
     await story.until(() => replies.count > 0, 200);
@@ -40,7 +40,7 @@ export default defineScenario({
     for (const server of servers) await story.askGet('c1', server);
     if (isNthSeed(story, 2))
       await repeatInBatches(OVER_256, OVER_256, () => story.askGet('c1', 'n2', 3000));
-    // Now no server can tell an index. The read gets a reply all the same.
+    // With the leader down, no read index is available. The server must still reply.
     story.crash(story.leader() ?? 'n1');
     await story.askGet('c1', story.serversUp()[0] ?? 'n2', 4000);
   },

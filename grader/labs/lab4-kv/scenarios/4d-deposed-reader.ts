@@ -22,7 +22,7 @@ export default defineScenario({
     const written = await story.askPut('c2', next);
     story.witness('asked', written?.status === 'ok');
     const read = story.askGet('c1', 'n1');
-    // It learns of its successor sooner or later.
+    // Vary how long the read waits before n1 learns of the new leader.
     await story.waitForRequests(dice.between(0, 900));
     cut.end();
     await read;

@@ -37,7 +37,7 @@ export default defineScenario({
   },
 });
 
-/** n3 applies the entries that it lacks one by one. With a slow clock, it stays a follower. */
+/** Reads from n3 as it catches up entry by entry. Its clock is slowed to prevent an election. */
 async function readWhileCatchingUp(story: KvStory): Promise<void> {
   const slow = story.nemesis.beginFault({ kind: 'skew', node: 'n3', rate: 0.1 });
   const late = story.nemesis.hold(matchRequests('AppendEntries', { to: 'n3' }));
@@ -50,7 +50,7 @@ async function readWhileCatchingUp(story: KvStory): Promise<void> {
   await read;
 }
 
-/** n3 can still ask the others for an index, but its Raft hears nothing, and is not heard. */
+/** Reads from n3 while it is cut off from Raft but can still request a read index. */
 async function readWhileBehind(story: KvStory, lag: number, write: () => Promise<unknown>) {
   const behind: NodeId = 'n3';
   const cuts = [

@@ -30,7 +30,7 @@ export default defineScenario({
     const keys = drawStoreKeys(dice, 3);
     const operations = new OperationDice(story, keys);
     const write = (client: NodeId, key?: string) => story.call(client, operations.drawWrite(key));
-    // n3 stops at an index of one digit or two, with or without a snapshot. c3 makes no call yet.
+    // Leave n3 behind at a one- or two-digit index, with or without a snapshot. c3 stays idle.
     for (let i = dice.pick([3, 6, 35]); i > 0; i--) await write(dice.pick(['c1', 'c2']));
     await story.until(() => story.isApplied(story.lastApplied('n1')), 1000);
     nemesis.beginFault({ kind: 'halves', groups: [['n3'], ['n1', 'n2']] });
@@ -46,7 +46,7 @@ export default defineScenario({
       story.witness('old', answers.includes(true));
     };
     await readAll(['c1', 'c3'], dice.pick(keys), PATIENCE);
-    // Each clerk learns of a newer value, in a way of its own.
+    // c1 and c3 each see a newer value, through different kinds of calls.
     const key = dice.pick(keys);
     const ways = dice.shuffled([
       (client: NodeId) => story.get(client, { key }),
@@ -56,7 +56,7 @@ export default defineScenario({
     ]);
     for (const [i, client] of ['c1', 'c3'].entries()) await ways[i]?.(client);
     if (dice.chance(0.3)) {
-      // A clerk that has lost its session has still seen what it has seen.
+      // The guarantee must hold even after a clerk's session has expired.
       await sendCrowd(story, 'c4', { key: 'crowd' });
       await Promise.all(CLIENTS.map((client) => story.put(client, { key: 'crowd' })));
     }
@@ -64,7 +64,7 @@ export default defineScenario({
   },
 });
 
-/** A client makes a session read while it reaches only one server. True if it is answered. */
+/** Makes a session read while the client can reach only `server`. Returns whether it succeeded. */
 async function readAt(story: KvStory, server: NodeId, client: NodeId, key: string, within: number) {
   const groups = [[client], story.otherServers(server)] as const;
   const cut = story.nemesis.beginFault({ kind: 'halves', groups });

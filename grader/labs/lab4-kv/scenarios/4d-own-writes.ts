@@ -37,15 +37,15 @@ export default defineScenario({
     const away = nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
     await story.put('c2');
     story.witness('minority', await readAtN3());
-    // Other reads need a majority.
+    // An ordinary read needs a majority, so n3 can't answer it.
     await readAtN3({ within: 500 });
-    // What c1 has read at the leader, n3 does not have.
+    // c1 reads a value that n3 doesn't have.
     await story.get('c1');
     story.witness('behind', story.lastApplied('n3') < story.lastApplied('n1'));
     await readAtN3();
     away.end();
     await catchUp();
-    // And now what c1 has written.
+    // Repeat the test with a value that c1 has written itself.
     nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
     await story.put('c1');
     await readAtN3();

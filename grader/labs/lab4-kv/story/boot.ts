@@ -1,15 +1,18 @@
-/** What runs on the nodes of a story, and what their given code tells the monitors. */
+/** Starts the student's program on a node, with probes that report to the monitors. */
 import type { BootNode, LifeHandle, NodeId, Plain } from '#harness';
 import { createServiceProbes } from '#kit/lab3';
 import type { NodeConfig, RaftWatcher, Start } from '../../../../labs/lab4-kv/node.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 import { startFrozenStore } from './frozen-store.ts';
 
-/** What a scenario says of a node: with `clerks` it is a client, without `servers` a mere store. */
+/**
+ * A node's role. A server has `servers`, a client also has `clerks`, and a standalone store has
+ * neither.
+ */
 export type NodeOptions = {
   readonly servers?: readonly NodeId[];
   readonly clerks?: number;
-  /** Part D: the server is one whose reads write nothing. */
+  /** Part D: whether the server's reads bypass the log. */
   readonly readIndex?: boolean;
 };
 
@@ -31,8 +34,8 @@ function createConfig(options: NodeOptions, life: LifeHandle): NodeConfig {
 }
 
 /**
- * Tells the monitors what passes between a server and its Raft. Two proposals may be made in one
- * save, so each has a number.
+ * Reports the calls between a server and its Raft to the monitors. Proposals are numbered, because
+ * two may be made during a single save.
  */
 export function createRaftWatcher(life: LifeHandle): RaftWatcher {
   let count = 0;

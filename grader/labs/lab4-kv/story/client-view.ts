@@ -1,6 +1,6 @@
 import type { NodeView } from '../../../kit/cluster-lab.ts';
 
-/** What a client of a real cluster shows of itself: how many calls it has made. */
+/** Displays a client's status in a real cluster: the number of calls that it has completed. */
 export function createClientView(state = 'client'): NodeView {
   let calls = 0;
   return {

@@ -2,10 +2,10 @@ import type { Millis, NodeId } from '#harness';
 import type { Key, Operation, Outcome } from '../../../../labs/lab4-kv/types.ts';
 import type { ClusterApi, CrashTestClient } from '../../../kit/cluster-lab.ts';
 
-/** A clerk asks again for so long: nobody is down for longer. */
+/** A call's deadline, which is longer than any outage in the crash test. */
 const PATIENCE: Millis = 600_000;
 
-/** Several clerks of one client write to a few keys. Each write also returns what it replaces. */
+/** The crash test's client, whose clerks write to a few keys. Each put returns the old value. */
 export class StoreClient implements CrashTestClient {
   readonly #cluster: Pick<ClusterApi, 'invoke' | 'sleep'>;
   readonly #client: NodeId;
@@ -25,7 +25,7 @@ export class StoreClient implements CrashTestClient {
 
   async write(number: number, clerk: number): Promise<void> {
     const key = this.#keys[number % this.#keys.length] as Key;
-    // A write that may have been executed is never made again: another one has another value.
+    // A failed attempt may still have been executed, so each retry writes a different value.
     for (let attempt = 1; ; attempt++) {
       const value = attempt === 1 ? `v${number}` : `v${number}, attempt ${attempt}`;
       if (await this.#isDone(clerk, { op: 'put', key, value })) return;

@@ -1,9 +1,9 @@
-/** The pure functions of a program, without a network. Each state that they get is frozen. */
+/** Runs a program's pure functions without a network, freezing each state to detect mutation. */
 import type { Plain } from '#harness';
 import type { Parts } from '../../../../labs/lab4-kv/node.ts';
 import type { ClientRequestArgs, Operation } from '../../../../labs/lab4-kv/types.ts';
 
-/** What the engines of JavaScript say if code writes to a frozen value. */
+/** Matches the errors that JavaScript engines throw when code modifies a frozen object. */
 const FROZEN_ERROR = /read.only|not extensible|Cannot (?:delete|add|remove)|non-configurable/i;
 
 function freezeAll(value: Plain, seen = new Set<unknown>()): Plain {
@@ -23,7 +23,10 @@ function callWithFrozen<T>(name: string, state: Plain, call: (state: Plain) => T
   }
 }
 
-/** A snapshot may still need an old state, and in Lab 5 all new shards share `kv.empty`. */
+/**
+ * Starts a standalone store. Its states must be immutable, because a snapshot may refer to an old
+ * one, and all new shards in Lab 5 share `kv.empty`.
+ */
 export function startFrozenStore({ store, kv }: Pick<Parts, 'store' | 'kv'>) {
   let [data, state] = [store.empty, kv.empty];
   return {

@@ -1,4 +1,4 @@
-/** The vocabulary of Lab 4's scenarios. */
+/** The API for Lab 4's scenarios, imported as `#kit/lab4`. */
 import { findMissingField } from '../rules/wire/wire-rules.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
@@ -88,7 +88,7 @@ export {
   valueAfter,
 } from './wire.ts';
 
-/** Checks the shape of a scenario, and gives its story the words of the store. */
+/** Defines a scenario whose `run` function receives a `KvStory`. */
 export const defineScenario = createDefineScenario<KvStory>();
 
 export const kit: LabKit = {

@@ -32,13 +32,13 @@ const MAX_PROGRESS_TIME: Millis = 6500;
 
 export type StoryCall = CallOptions & {
   readonly key?: Key;
-  /** Which clerk of the client makes the call: 0 unless said. */
+  /** Which of the client's clerks makes the call. Defaults to 0. */
   readonly clerk?: number;
 };
 
-/** Lab 4's stories: a cluster of servers as in Lab 3, and clients that read and write. */
+/** The context of a Lab 4 scenario: a Raft cluster as in Lab 3, plus clients. */
 export class KvStory extends RaftStory {
-  /** The key of operations that name none. */
+  /** The key to use when a call doesn't specify one. */
   protected readonly defaultKey: Key = 'x';
   #replyTimeout: Millis = REPLY_TIMEOUT;
   #clientIds: readonly NodeId[] = [];
@@ -54,12 +54,12 @@ export class KvStory extends RaftStory {
   #values = 0;
   readonly #crashes = new Map<NodeId, Promise<undefined>>();
   readonly #calls = new Turns(this.world);
-  /** By delivery: the server that has received a request, and has not replied. */
+  /** Maps the delivery ID of each unanswered request to the server that received it. */
   readonly #unanswered = new Map<number, NodeId>();
-  /** The open requests of `ask` that their server has not received. */
+  /** The pending `ask` requests that haven't reached their server yet. */
   readonly #underWay = new Set<{ readonly client: NodeId; readonly server: NodeId }>();
   #lastRequestAt: Millis | undefined;
-  /** How long a server took from a request to its proposal, the first time. */
+  /** The delay between a server receiving a request and proposing it, measured once per run. */
   #lag: Millis | undefined;
 
   constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
@@ -119,7 +119,7 @@ export class KvStory extends RaftStory {
     return [...(this.#failedCalls.get(client) ?? [])].map(([clerk, key]) => ({ clerk, key }));
   }
 
-  /** What is said of a client. */
+  /** The options that a client node is started with. */
   protected clientRole(clerks: number): Plain {
     return { servers: this.serverIds, clerks } satisfies NodeOptions;
   }
@@ -160,8 +160,9 @@ export class KvStory extends RaftStory {
   }
 
   /**
-   * The end of the story waits until all clerks have answered, and then reads these keys.
-   * @param args the first is the number of the clerk
+   * Calls a clerk, and records the call and its keys so that the scenario's end can wait for the
+   * call and read the keys.
+   * @param args The method's arguments, starting with the clerk's index.
    */
   protected async askClerk(
     client: NodeId,
@@ -179,14 +180,14 @@ export class KvStory extends RaftStory {
     return this.until(isReached, MAX_PROGRESS_TIME);
   }
 
-  /** Waits for the next message of a node: a call may take long to begin. */
+  /** Waits until a node sends a message. A call may take a while to send its first request. */
   waitForSend(node: NodeId): Promise<boolean> {
     let hasSent = false;
     this.on('send', (event) => (hasSent ||= event.node === node));
     return this.waitForProgress(() => hasSent);
   }
 
-  /** Resolves when the node crashes the next time. */
+  /** Resolves the next time the node crashes. */
   nextCrashOf(node: NodeId): Promise<undefined> {
     const known = this.#crashes.get(node);
     if (known) return known;
@@ -195,7 +196,7 @@ export class KvStory extends RaftStory {
     this.on('crash', (event) => {
       if (event.node !== node || this.#crashes.get(node) !== promise) return;
       this.#crashes.delete(node);
-      // The story goes on in an event of its own.
+      // Resume the scenario in a separate event, not in the middle of the crash.
       void this.sleep(0).then(() => resolve(undefined));
     });
     return promise;
@@ -311,7 +312,7 @@ export class KvStory extends RaftStory {
     });
   }
 
-  // ---- The end ----
+  // ---- Ending a scenario ----
 
   /**
    * Heals the cluster, waits for `traffic` and open calls, has `reader` read every key, and
@@ -342,7 +343,7 @@ export class KvStory extends RaftStory {
     return this.until(() => this.#unanswered.size === 0, MAX_REPLY_TIME);
   }
 
-  /** Asks each server that is up what its own copy holds. A rule compares what they return. */
+  /** Peeks at every used key on each running server, so that a rule can compare the replicas. */
   async compareCopies(): Promise<void> {
     for (const key of this.#keys)
       for (const id of this.serversUp())

@@ -1,4 +1,4 @@
-/** Operations, requests and answers in a few words, for timelines and reports. */
+/** Short descriptions of operations, requests and replies, for timelines and reports. */
 import {
   defaultMessageName,
   shorten,
@@ -22,7 +22,7 @@ import { guardLabels } from '../../../kit/guard-labels.ts';
 import { isFields } from '../../../kit/values.ts';
 import { operationsIn, parseClientReply, parseClientRequest } from './wire.ts';
 
-/** `put x v1`, `cas x null → v1` */
+/** Formats an operation, such as `put x v1` or `cas x nothing → v1`. */
 export function formatOperation(operation: Operation): string {
   const { op, key } = operation;
   if (operation.op === 'get') return `${op} ${formatKey(key)}`;
@@ -30,13 +30,12 @@ export function formatOperation(operation: Operation): string {
   return `${op} ${formatKey(key)} ${before}${formatValue(operation.value)}`;
 }
 
-/** So many equal characters in a row only make a value long. */
+/** Matches padding: a run of eight or more identical characters. */
 const LONG_RUN = /(.)\1{7,}(?=.)/g;
 
 /**
- * `v1` or `v1.v2`: a dot stands between values that were appended, but not at the end, where it
- * would look like the end of a sentence. Of a value that has grown long, the end, where the newest
- * appends are.
+ * Formats a value, such as `v1` or `v1.v2`. Drops the final dot, which would look like the end of a
+ * sentence. For a long value, shows only the end, which has the latest appends.
  */
 export function formatValue(value: Value): string {
   if (value === null) return 'nothing';
@@ -48,10 +47,10 @@ export function formatValue(value: Value): string {
   return quoteIfHidden(text.replace(/\b\.$/, ''));
 }
 
-/** A report would seem to say these words itself. */
+/** Without quotes, these strings would be mistaken for special values. */
 const MISLEADING = /^(NaN|undefined|null|nothing|false|true)$/;
 
-/** Tabs, line breaks, and spaces at an end would be invisible in a sentence. */
+/** Quotes a string that is misleading, or whose whitespace would be invisible in a sentence. */
 const quoteIfHidden = (text: string): string =>
   /[\t\n\r]|^ | $/.test(text) || MISLEADING.test(text) ? JSON.stringify(text) : text;
 
@@ -73,7 +72,7 @@ function describe(message: Plain): string {
   return reply ? formatReply(reply.reply) : (raftLabels.describe?.(message) ?? '');
 }
 
-/** The statuses that report success. `prepared` is Lab 5's, which shares these labels. */
+/** The statuses that report success. `prepared` is for Lab 5, which shares these labels. */
 const SUCCESSES = ['ok', 'prepared'];
 
 function describeRefusal(message: Plain): string | undefined {
@@ -83,7 +82,7 @@ function describeRefusal(message: Plain): string | undefined {
   return SUCCESSES.includes(status) ? undefined : status;
 }
 
-/** `put x v1, at clerk 1`; `ask n2: get x`. */
+/** Formats a call, such as `put x v1, clerk 1` or `ask n2: get x`. */
 function describeCall(name: string, args: readonly Plain[]): string {
   if (name === 'call') {
     const [clerk, operation] = args as unknown as [number, Operation];
@@ -105,19 +104,19 @@ function describeAnswer(name: string, value: Plain): string {
   return value === null ? 'no reply' : formatReply(value as ClientRequestReply);
 }
 
-/** What reaches the server from its log; that it proposes something shows in its save. */
+/** Describes applied entries. Proposals need no label, because they appear in the saves. */
 function describeProbe(name: string, data: Plain): string | undefined {
   if (name !== 'apply') return raftLabels.describeProbe?.(name, data);
   const { index, command } = data as { index: number; command: Plain };
   return `applies ${index}: ${formatCommand(command)}`;
 }
 
-/** Whether a command registers a client, as the skeletons write it, in whatever wrapper. */
+/** Whether a command contains `register: true`, the skeleton's format for a registration. */
 const isRegistration = (command: Plain): boolean =>
   isFields(command) &&
   (command['register'] === true || Object.values(command).some(isRegistration));
 
-/** What a replica has wrapped as `{ tag, command }`, as the README proposes. */
+/** Removes the `{ tag, command }` wrapper that the README suggests. */
 const unwrapCommand = (command: Plain): Plain =>
   isFields(command) && command['command'] !== undefined
     ? unwrapCommand(command['command'])
@@ -128,13 +127,13 @@ const nameCommand = (command: Plain): Plain =>
     ? 'register a client'
     : operationsIn(command).map(formatOperation).join(', ') || unwrapCommand(command);
 
-/** A command in the log, as its operations; others as they are, without their wrapper. */
+/** Formats a log command as its operations. Other commands are shown without their wrapper. */
 export function formatCommand(command: Plain): string {
   const named = nameCommand(command);
   return typeof named === 'string' ? named : shorten(named);
 }
 
-/** What a Raft saves, with other names for its commands. */
+/** Returns Raft's saved cells with `rename` applied to each command in the log. */
 export function renameCommands(cells: Cells, rename: (command: Plain) => Plain): Cells {
   const log = cells['log'] as LogCell | undefined;
   if (!Array.isArray(log?.entries)) return cells;
@@ -153,7 +152,7 @@ export const labels: TimelineLabels = guardLabels({
   describeProbe,
 });
 
-/** `put x v1`, and its reply by the same name; what servers say to each other, as in Lab 3. */
+/** Names a request `put x v1` and its reply `re put x v1`. Other messages are named as in Lab 3. */
 export function createMessageNamer(): NameMessage {
   const nameRaftMessage = createRaftMessageNamer();
   const calls = new Map<number, string>();

@@ -1,4 +1,4 @@
-/** Varies by seed what scenarios leave open. Seed 1 always gets the plainest setup. */
+/** Uses the seed to vary setup that scenarios don't specify. Seed 1 gets the simplest setup. */
 import { createDice, type Intervention, type Millis, type NodeId, type Plain } from '#harness';
 import type { Key } from '../../../../labs/lab4-kv/types.ts';
 import { keepBareMajority } from '../../../kit/bare-majority.ts';
@@ -35,7 +35,7 @@ export function keepLateRequests(story: KvStory): void {
     isEnabled ??= story.vary('late requests', [false, false, true, true]);
     if (!isEnabled || forged || !isSafeToRepeat(message) || !story.clientIds.includes(node)) return;
     if (!lateRequests.has(story) || held.length >= MAX_LATE_REQUESTS) return;
-    // The chance falls, so that the copies are spread over both short and long runs.
+    // The probability decreases, so that the copies are spread out in both short and long runs.
     if (!dice.chance(3 / (++count + 5))) return;
     // This bypasses the nemesis, which would release the copy in `endAllFaults`.
     held.push(story.world.intervene({ kind: 'hold', copy: true }, { from: node, to, number }));
@@ -53,7 +53,7 @@ export async function deliverLateRequests(story: KvStory): Promise<void> {
 }
 
 type ReplicaGroup = {
-  /** The first of them is the one that falls behind. */
+  /** The first server is the one that `buildBacklog` isolates. */
   readonly servers: readonly NodeId[];
   /** A key that the group serves, for filling its log. */
   readonly key: Key;
@@ -119,8 +119,8 @@ export async function varyRecovery(story: KvStory, group: ReplicaGroup): Promise
 }
 
 /**
- * Has the server that just recovered run for leader or, on some other seeds, a former leader. The
- * final check then uses whatever state it has left. This is best effort: it may lose the election.
+ * Triggers an election on the server that just recovered or, on some other seeds, on a former
+ * leader, so that the final check uses that server's state. It may lose the election.
  */
 export async function varyLeader(
   story: KvStory,

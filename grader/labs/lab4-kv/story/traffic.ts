@@ -1,33 +1,33 @@
-/** Clients that read and write without a pause. */
+/** Background traffic from clients, and partitions that isolate the leader. */
 import type { Millis } from '#harness';
 import type { Key, Outcome } from '../../../../labs/lab4-kv/types.ts';
 import type { KvStory, StoryCall } from './kv-story.ts';
 
 export type Traffic = {
-  /** Each client uses so many of its clerks at the same time. */
+  /** How many clerks each client uses concurrently. */
   readonly clerks?: number;
-  /** The mean pause between two calls of a clerk. */
+  /** The mean delay between a clerk's calls. */
   readonly gap: Millis;
   readonly until: Millis;
   /** How long each call may take. */
   readonly within?: Millis;
   readonly keys?: readonly Key[];
-  /** D3: so many of the reads, as a part of 1, are session reads. */
+  /** Step D3: the fraction of reads that are session reads. */
   readonly sessionReads?: number;
 };
 
-/** From the first leader on, all clients call until then. Resolves when the last call has ended. */
+/** Like `runClerks`, but first waits for a leader. */
 export async function runTraffic(story: KvStory, traffic: Traffic): Promise<void> {
-  // Before, every clerk would ask every server again and again.
+  // Without a leader, the clerks would only keep retrying.
   await story.waitForLeader();
   await runClerks(story, traffic);
 }
 
-/** All clients call until then. Resolves when the last call has ended. */
+/** Has all clients make random calls until `traffic.until`, and waits for the calls to end. */
 export async function runClerks(story: KvStory, traffic: Traffic): Promise<void> {
   const { clerks = 1, gap, until, within, keys = ['x'], sessionReads = 0 } = traffic;
   story.trafficEndsAt = Math.max(story.trafficEndsAt, until + 2 * gap);
-  /** Without session reads nothing is drawn, so that older seeds keep their runs. */
+  /** Uses no random number if session reads are off, so that existing seeds give the same runs. */
   const drawRead = (options: StoryCall): StoryCall =>
     sessionReads > 0 && story.dice.chance(sessionReads) ? { ...options, read: 'session' } : options;
   const work = async (client: string, clerk: number): Promise<void> => {
@@ -56,8 +56,8 @@ export async function runClerks(story: KvStory, traffic: Traffic): Promise<void>
 }
 
 /**
- * Cuts leaders off from the other servers, and not from the clients: one that does not know that it
- * is deposed goes on answering. After each cut there is a rest, in which something is written.
+ * Repeatedly partitions the leader from the other servers but not from the clients, so that a
+ * deposed leader keeps getting requests. The delay between partitions lets some writes succeed.
  */
 export async function isolateLeaders(story: KvStory, until: Millis): Promise<void> {
   const { dice, nemesis } = story;

@@ -3,26 +3,26 @@ import type { NodeId, Plain, World } from '#harness';
 type OpenCall = { readonly isAlive: () => boolean; readonly ended: Promise<Plain> };
 
 /**
- * The contracts promise a clerk one call at a time, and a controller one change. A story that has
- * stopped waiting for an answer must keep this promise, too.
+ * Queues calls, because the contracts guarantee that a clerk or controller gets only one at a time.
+ * That must hold even if the scenario has stopped waiting for the previous call.
  */
 export class Turns {
   readonly #world: World;
-  /** By clerk or controller: the last of its calls, until that has ended. */
+  /** The last call queued for each clerk or controller. Removed when it ends. */
   readonly #lastCalls = new Map<string, OpenCall>();
 
   constructor(world: World) {
     this.#world = world;
   }
 
-  /** Whether any call has not ended, and its node has not crashed since. */
+  /** Whether any call is pending, ignoring those whose node has crashed since. */
   get isAnyOpen(): boolean {
     return [...this.#lastCalls.values()].some(({ isAlive }) => isAlive());
   }
 
   /**
-   * Like `World.invoke`, but the call begins when the earlier ones of the same clerk have ended.
-   * @param clerk its number on this node
+   * Like `World.invoke`, but first waits for the same clerk's earlier calls to end.
+   * @param clerk The clerk's index on its node.
    */
   invoke(node: NodeId, clerk: number, method: string, ...args: readonly Plain[]): Promise<Plain> {
     const key = `${node} ${clerk}`;

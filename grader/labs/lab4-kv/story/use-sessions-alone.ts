@@ -2,8 +2,8 @@ import type { Operation } from '../../../../labs/lab4-kv/types.ts';
 import type { KvStory } from './kv-story.ts';
 
 /**
- * Calls the functions of `kv` without a server, on frozen states: new calls, repeated ones, and
- * late ones. From step C3 on, `opens` so many sessions first.
+ * Calls the `kv` functions directly, on frozen states, with new, duplicate and stale requests.
+ * `opens` is the number of sessions to open first, for step C3 and later.
  */
 export async function useSessionsAlone(story: KvStory, { opens = 0 } = {}): Promise<void> {
   story.startStore('s1');

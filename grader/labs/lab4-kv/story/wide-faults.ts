@@ -1,4 +1,4 @@
-/** Faults that follow what a store does. */
+/** Faults that are triggered by the store's own messages and snapshots. */
 import type { Millis, NodeId } from '#harness';
 import { snapshotIndexOnDisk } from '#kit/lab3';
 import {
@@ -20,18 +20,18 @@ const MAX_STANDSTILL: Millis = 3_600_000;
 const isSnapshotSave = (event: MomentEvent): boolean =>
   'cells' in event && 'snapshot' in event.cells;
 
-/** The messages and saves of Raft are the matter of Lab 3. */
+/** Matches the store's messages and snapshots. Lab 3 already tests Raft's messages and saves. */
 const isOfStore = (event: MomentEvent): boolean =>
   'message' in event ? isKvMessage(event.message) : isSnapshotSave(event);
 
-/** Stops servers and clients right after each kind of thing that the store does. */
+/** Injects faults into servers and clients right after each kind of store message or snapshot. */
 export function strikeStore(story: KvStory, run: RunFollower, clients: readonly NodeId[]): void {
   const limits = { where: isOfStore, max: 5 };
   strikeAfterEachKind(run, { ...limits, victims: story.serverIds, lasting: [5, 700] });
   strikeAfterEachKind(run, { ...limits, victims: clients, lasting: [5, 1500] });
 }
 
-/** Copies of the store's messages arrive late, and often just after a server was restored. */
+/** Delivers late duplicates of the store's messages, often just after a snapshot is restored. */
 export function copyStoreMessages(run: RunFollower): LateCopies {
   const copies = keepLateCopies(run, {
     where: (event) => 'message' in event && isKvMessage(event.message),
@@ -43,7 +43,7 @@ export function copyStoreMessages(run: RunFollower): LateCopies {
   return copies;
 }
 
-/** Restarts these servers together, for some of the snapshots that they save. */
+/** When one of these servers saves a snapshot, restarts them all with probability `chance`. */
 export function restartAfterSnapshots(
   run: RunFollower,
   servers: readonly NodeId[],
@@ -61,7 +61,7 @@ export function restartAfterSnapshots(
   });
 }
 
-/** These nodes all stand still or are down, for up to an hour. That takes no events. */
+/** Pauses or crashes all these nodes for up to an hour, which is cheap because they are idle. */
 export async function standStill(story: KvStory, nodes: readonly NodeId[]): Promise<void> {
   const kind = story.dice.pick(['pause', 'crash'] as const);
   const faults = nodes.map((node) => story.nemesis.beginFault({ kind, node }));
@@ -69,7 +69,7 @@ export async function standStill(story: KvStory, nodes: readonly NodeId[]): Prom
   for (const fault of faults) fault.end();
 }
 
-/** No correct program needs so many rounds, however many requests it puts into one entry. */
+/** More rounds than any correct program needs, however many requests it batches into an entry. */
 const MAX_ROUNDS = 400;
 
 /**
@@ -87,7 +87,7 @@ export async function writeUntilSnapshot(
   for (let i = 0; i < MAX_ROUNDS && servers.filter(isSaved).length < enough; i++) await write();
 }
 
-/** Looks into the copy of a server whenever it has saved a snapshot, or has restored one. */
+/** Peeks at a server's data whenever it saves or restores a snapshot, for the rules to check. */
 export function watchCopies(story: KvStory): void {
   const peek = (node: NodeId, keys: readonly string[]): void =>
     void story

@@ -1,4 +1,4 @@
-/** Clients that use all that the contract allows: awkward keys and values, and any deadline. */
+/** Client traffic that covers the contract's edge cases: unusual keys, values and deadlines. */
 import type { Dice, Millis, NodeId } from '#harness';
 import type { Key, Operation, Value } from '../../../../labs/lab4-kv/types.ts';
 import {
@@ -16,20 +16,20 @@ const MAX_VALUE_LENGTH = 256;
 
 const isAscii = (text: string): boolean => /^[\t\n -~]*$/.test(text);
 
-/** What types.ts allows as a key. */
+/** Whether types.ts allows a string as a key. */
 export const isKey = (text: string): boolean =>
   text !== '' && text !== '__proto__' && isAscii(text);
 
 export const drawStoreKeys = (dice: Dice, count: number): readonly Key[] =>
   drawKeys(dice, count, { maxLength: MAX_KEY_LENGTH, isAllowed: isKey });
 
-/** Puts of which each two read the same if key and value are joined. */
+/** Returns pairs of puts that collide if a program joins each key and value into one string. */
 export const createSplitPuts = (letters?: string): Operation[] =>
   splitTexts(letters)
     .flat()
     .map(([key, value]) => ({ op: 'put', key, value }));
 
-/** Appends that make a value as long as types.ts allows. */
+/** Returns appends that grow a value to the maximum length that types.ts allows. */
 export const createLongestValue = (story: KvStory, key: Key): Operation[] =>
   Array.from({ length: 4 }, () => ({
     op: 'append',
@@ -57,12 +57,12 @@ export function varyOperation(story: KvStory, key: Key, current: Value, offset =
   return operations[(seedNumber(story) + offset) % operations.length] as Operation;
 }
 
-/** Draws operations on some keys. Most write a text of their own, so that a lost write shows. */
+/** Generates random operations on a set of keys. Most values are unique, to expose lost writes. */
 export class OperationDice {
   readonly #story: KvStory;
   readonly #keys: readonly Key[];
   readonly #maxLength: number;
-  /** What each key held after the last answer: a `cas` that expects this often writes. */
+  /** Each key's last known value. A `cas` that expects it is likely to succeed. */
   readonly #known = new Map<Key, Value>();
 
   constructor(story: KvStory, keys: readonly Key[], maxLength = MAX_VALUE_LENGTH) {
@@ -71,7 +71,7 @@ export class OperationDice {
     this.#maxLength = maxLength;
   }
 
-  /** A text that no other operation writes. */
+  /** Returns a string that no other operation writes. */
   drawOwnText(maxLength = this.#maxLength): string {
     const { dice } = this.#story;
     const text = this.#story.nextValue();
@@ -80,7 +80,7 @@ export class OperationDice {
     return (drawText(dice, { isAllowed: isAscii }) + text).slice(-maxLength);
   }
 
-  /** Nothing, or a text that careless code mistakes for nothing or for a number. */
+  /** Returns null, or a string that careless code might mistake for a missing value or a number. */
   drawAwkwardValue(): Value {
     const { dice } = this.#story;
     if (dice.chance(0.5)) return dice.chance(0.5) ? null : '';
@@ -111,22 +111,22 @@ export class OperationDice {
 
 export type WideTraffic = {
   readonly operations: OperationDice;
-  /** All clients, unless you name some. */
+  /** Defaults to all clients. */
   readonly clients?: readonly NodeId[];
-  /** Each client uses so many of its clerks at the same time. */
+  /** How many clerks each client uses concurrently. */
   readonly clerks?: number;
-  /** The mean pause between two calls of a clerk. */
+  /** The mean delay between a clerk's calls. */
   readonly gap: Millis;
   readonly until: Millis;
-  /** How long most calls may take. A few have much less time. */
+  /** The deadline for most calls. A few get a shorter one at random. */
   readonly within: Millis;
-  /** So many of the calls, as a part of 1, are reads. */
+  /** The fraction of calls that are reads. */
   readonly reads?: number;
-  /** D3: so many of the reads are session reads. */
+  /** Step D3: the fraction of reads that are session reads. */
   readonly sessionReads?: number;
 };
 
-/** Waits for what a node was asked. Resolves with undefined if the node is down, or crashes. */
+/** Returns the result of `ask`, or undefined if the node is down or crashes first. */
 export async function unlessCrashed<T>(
   story: KvStory,
   node: NodeId,
@@ -136,7 +136,10 @@ export async function unlessCrashed<T>(
   return Promise.race([ask(), story.nextCrashOf(node)]);
 }
 
-/** The clients call until then, and go on after a restart. Resolves when all calls have ended. */
+/**
+ * Has clients make random calls until `traffic.until`, continuing after restarts. Resolves when all
+ * calls have ended.
+ */
 export async function runWideClerks(story: KvStory, traffic: WideTraffic): Promise<void> {
   const { dice } = story;
   const { operations, clerks = 1, gap, until, within, reads, sessionReads = 0 } = traffic;
@@ -161,10 +164,10 @@ export async function runWideClerks(story: KvStory, traffic: WideTraffic): Promi
   );
 }
 
-/** More clerks than a server may keep sessions. */
+/** A number of clerks that exceeds a server's session limit. */
 export const CROWD = 42;
 
-/** So many clerks of a client read a key, all at once: the sessions of others are forgotten. */
+/** Has many of a client's clerks read a key at once, to evict other clients' sessions. */
 export async function sendCrowd(
   story: KvStory,
   client: NodeId,

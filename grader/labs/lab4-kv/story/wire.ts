@@ -1,4 +1,4 @@
-/** Messages between clerks and servers, as a storyteller reads them. */
+/** Parsers and filters for the messages between clerks and servers. */
 import type { DatagramFilter, Plain, RpcMessage } from '#harness';
 import type {
   ClientRequestArgs,
@@ -18,7 +18,7 @@ const METHODS: ReadonlySet<string> = new Set<KvMethod>([
   'ReadIndex',
 ]);
 
-/** Whether a message belongs to this lab, and not to the Raft below. */
+/** Whether a message belongs to Lab 4's protocol rather than to Raft. */
 export function isKvMessage(message: Plain): boolean {
   const { kind, method } = (message ?? {}) as Partial<RpcMessage>;
   return (kind === 'rpc' || kind === 'rpc-reply') && METHODS.has(method ?? '');
@@ -38,7 +38,7 @@ export const isRaftMessage = (message: Plain): boolean =>
 const isOperation = (value: unknown): value is Operation =>
   isFields(value) && typeof value['op'] === 'string' && typeof value['key'] === 'string';
 
-/** A request to execute an operation. Its other fields are as its sender wrote them. */
+/** Parses a ClientRequest. Only the operation's `op` and `key` are validated. */
 export function parseClientRequest(
   message: Plain,
 ): { readonly call: number; readonly args: ClientRequestArgs } | undefined {
@@ -50,7 +50,7 @@ export function parseClientRequest(
     : undefined;
 }
 
-/** The name that a server gives to a client in its reply to `RegisterClient`. */
+/** Returns the client ID from a successful `RegisterClient` reply. */
 export function parseGivenName(message: Plain): string | undefined {
   const { kind, method, reply } = (message ?? {}) as Partial<
     RpcMessage & { readonly reply: Plain }
@@ -72,9 +72,7 @@ export function parseClientReply(
     : undefined;
 }
 
-/**
- * The requests that a command in the log holds, at any depth: alone, in a batch, or in a wrapper.
- */
+/** Returns all requests in a log command, including those nested in batches or wrappers. */
 export function requestsIn(command: Plain): readonly ClientRequestArgs[] {
   const requests: ClientRequestArgs[] = [];
   collectRequests(command, requests);
@@ -93,7 +91,7 @@ function collectRequests(command: Plain | undefined, requests: ClientRequestArgs
 export const operationsIn = (command: Plain): readonly Operation[] =>
   requestsIn(command).map(({ operation }) => operation);
 
-/** What a key holds after an operation that found `before`. */
+/** Returns a key's value after an operation, given its value before. */
 export function valueAfter(before: Value, operation: Operation): Value {
   if (operation.op === 'get') return before;
   if (operation.op === 'append') return (before ?? '') + operation.value;
@@ -101,7 +99,7 @@ export function valueAfter(before: Value, operation: Operation): Value {
   return before === operation.expected ? operation.value : before;
 }
 
-/** Matches requests of clients; with `where`, those whose arguments are such. */
+/** Matches ClientRequest messages. `where` filters them by their arguments. */
 export const matchClientRequests = (which: MessageFilter<ClientRequestArgs> = {}): DatagramFilter =>
   matchMessages(
     { kind: 'rpc', method: 'ClientRequest' },
@@ -109,7 +107,7 @@ export const matchClientRequests = (which: MessageFilter<ClientRequestArgs> = {}
     which,
   );
 
-/** Matches what servers answer clients; with `where`, those replies that say such a thing. */
+/** Matches replies to ClientRequest messages. `where` filters them by their contents. */
 export const matchClientReplies = (which: MessageFilter<ClientRequestReply> = {}): DatagramFilter =>
   matchMessages(
     { kind: 'rpc-reply', method: 'ClientRequest' },

@@ -1,4 +1,4 @@
-/** A hand-written run of a sharded store: the map, the steps of moves, and clients. */
+/** Builds traces of configurations, migration steps and calls for testing Lab 5's rules. */
 import type { NodeId, Plain } from '#harness';
 import type { Operation, Value } from '#lab4';
 import {
@@ -27,7 +27,7 @@ const DIRECTORY: readonly NodeId[] = ['s1'];
 export const OK = { status: 'ok' } as const;
 export const WRONG_GROUP = { status: 'wrong-group' } as const;
 
-/** `11122233`: the groups of shards 0 to 7. */
+/** Parses the owners of shards 0 to 7: '11122233' means g1, g1, g1, g2, and so on. */
 export const toOwners = (text: string): readonly GroupId[] =>
   Array.from(text, (number) => `g${number}`);
 
@@ -44,7 +44,7 @@ export const createConfig = (
 
 /** A directory s1, groups g1 to g3 of one server each, controllers k1 and k2, clients c1 and c2. */
 export class HandWrittenShardRun extends HandWrittenKvRun {
-  /** With transactions, the clients are those of part D. */
+  /** Set `transactions` to use Part D's clients. */
   constructor({ transactions = false } = {}) {
     super([], [], lab5Rules);
     this.#start('s1', { role: 'directory', servers: DIRECTORY });
@@ -61,18 +61,18 @@ export class HandWrittenShardRun extends HandWrittenKvRun {
 
   // ---- The map ----
 
-  /** The log of the directory brings this configuration. */
+  /** Applies a directory log entry that writes this configuration. */
   write(config: Config, expected: string | null = null): this {
     const [key, value] = [configKey(config.num), JSON.stringify(config)];
     return this.apply({ operation: { op: 'cas', key, expected, value } }, DIRECTORY);
   }
 
-  /** Three groups have joined. */
+  /** Writes configuration 1, which has three groups. */
   writeFirst(): this {
     return this.write(createConfig(1, '11122233'));
   }
 
-  /** Three groups have joined and installed their shards. */
+  /** Writes configuration 1 and installs its shards. */
   installFirst(): this {
     this.writeFirst();
     for (const [shard, owner] of [...'11122233'].entries())
@@ -90,19 +90,19 @@ export class HandWrittenShardRun extends HandWrittenKvRun {
 
   // ---- Transactions ----
 
-  /** A clerk begins a transaction. */
+  /** Starts a transaction through a clerk. */
   transact(client: NodeId, ...operations: readonly Operation[]): OpenCall {
     return this.invoke(client, 'transact', 0, operations, {});
   }
 
-  /** It ends, and says what each key held. */
+  /** Makes a transaction return `ok` with these results. */
   answer(call: OpenCall, ...answers: readonly Value[]): this {
     return this.emit({ type: 'return', ...call, value: { status: 'ok', answers } });
   }
 
-  // ---- Steps ----
+  // ---- Migration steps ----
 
-  /** A controller sends a step, and it arrives. */
+  /** Sends and delivers a migration request. */
   sendStep(to: NodeId, method: StepMethod, shard: number, num: number, from = 'k1') {
     return method === 'InstallShard'
       ? this.sendInstall(to, shard, num, {}, from)
@@ -113,19 +113,19 @@ export class HandWrittenShardRun extends HandWrittenKvRun {
     return this.deliver(this.send(from, to, 'InstallShard', { shard, num, state }));
   }
 
-  /** A step comes out of the log. Its reply leaves, and arrives. */
+  /** Applies a log entry for a step, then sends and delivers the reply. */
   answerStep(step: ArrivedRequest, reply: object = OK): this {
     this.apply(step.method, [step.to]).deliver(this.reply(step, reply));
     return this;
   }
 
-  /** A step that is taken, and answered with `ok`. */
+  /** Emits a complete step, from its request to its `ok` reply. */
   takeStep(to: NodeId, method: StepMethod, shard: number, num: number): this {
     const state = method === 'FreezeShard' && { state: {} };
     return this.answerStep(this.sendStep(to, method, shard, num), { ...OK, ...state });
   }
 
-  /** All three steps. */
+  /** Freezes, installs and deletes a shard. */
   moveShard(shard: number, num: number, from: NodeId, to: NodeId): this {
     this.takeStep(from, 'FreezeShard', shard, num).takeStep(to, 'InstallShard', shard, num);
     return this.takeStep(from, 'DeleteShard', shard, num);

@@ -1,4 +1,4 @@
-/** The rule book of Lab 5: the rules of the Raft below come first. */
+/** Lab 5's rules and monitors. The rules for the underlying Raft come first. */
 import { raftRuleTexts } from '#kit/lab4';
 import type { MonitorFactory, RuleBook } from '../../../kit/monitor.ts';
 import { commitRules } from './moves/commit-rules.ts';
@@ -36,7 +36,7 @@ const groups = [
   unlockRules,
 ];
 
-/** One monitor: the rules share what they remember, and each event is read once. */
+/** The rule groups share one monitor, so that they share state and parse each event once. */
 const shardMonitor: MonitorFactory = {
   rules: groups.flatMap(({ rules }): readonly string[] => rules),
   create: (context) => new RunFacts(context, groups),

@@ -18,9 +18,9 @@ export default defineScenario({
     const both = await story.plan(first, { join: { g2: ['g2a', 'g2b', 'g2c'] } });
     await story.plan(both, { leave: ['g1', 'g2'] });
     await story.plan(both, { leave: ['g1'] });
-    // Somebody else was faster, and has taken g3 out of the map.
+    // g3 isn't in the map, as if another controller had already removed it.
     await story.plan(both, { leave: ['g2', 'g3'] });
-    // g2 stays as it is, and g3 comes.
+    // g2 is already in the map and must keep its servers. Only g3 is added.
     await story.plan(both, { join: { g2: ['g2a'], g3: ['g3'] } });
   },
 });

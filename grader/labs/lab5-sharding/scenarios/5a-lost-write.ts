@@ -16,7 +16,7 @@ export default defineScenario({
     const change = story.join(['g2'], 'k1');
     await story.waitForProgress(() => lost.count > 0);
     await story.join(['g3'], 'k2');
-    // Longer than the clerk of a controller asks.
+    // This outlasts the default 10-second deadline of the controller's clerk.
     await story.sleep(11_000);
     story.witness('lost', lost.count > 0);
     lost.lift();

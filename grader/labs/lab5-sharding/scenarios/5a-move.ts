@@ -2,7 +2,7 @@ import { defineScenario, drawAnyChange, FIRST_CONFIG, type ShardStory } from '#k
 import { drawCount, OVER_256, OVER_1024, isNthSeed } from '#kit/wide';
 import type { Config } from '../../../../labs/lab5-sharding/types.ts';
 
-/** Objects and `sort` put these names into different orders, and some are parts of others. */
+/** Object keys and `sort` order these IDs differently, and some are prefixes of others. */
 const GROUPS = ['g1', 'g2', 'g3', 'g10', 'g11', 'G1', 'g', '0', '9', '10', 'g 1'];
 
 async function planLargeMap(story: ShardStory, config: Config): Promise<void> {

@@ -5,10 +5,10 @@ import { drawDuration, OVER_256, isNthSeed } from '#kit/wide';
 async function missHundreds(story: ShardStory): Promise<void> {
   for (let i = 0; i < OVER_256; i++) await story.move(0, i % 2 === 0 ? 'g3' : 'g4', 'k2');
   await story.leave(['g1'], 'k2');
-  // The 6 seconds of a calm network were not meant for reading so many configurations.
+  // This fault suspends the 6-second limit, which isn't meant for reading so many configurations.
   story.nemesis.beginFault({ kind: 'slow-disk', node: 's1', factor: 2 });
   await story.join(['g1'], 'k1');
-  // A slow controller gets as long for reading as the other one took for writing.
+  // Give k1 as much time to read the configurations as k2 took to write them.
   await story.until(() => 'g1' in story.map.newest.groups, story.now());
 }
 
@@ -26,10 +26,10 @@ export default defineScenario({
     await story.leave(['g2'], 'k2');
     const newest = await story.join(['g4'], 'k2');
     story.witness('missed', newest >= known + 3);
-    // By the old map, this changes nothing.
+    // According to k1's stale map, g2 has already joined.
     await story.join(['g2'], 'k1');
     await story.leave(['g2'], 'k2');
-    // Again, but now the first read of k1 ends with unknown.
+    // Repeat that, but this time make k1's first read return unknown.
     await (story.dice.chance(0.75) ? joinWhileCutOff(story) : joinWhenForgotten(story));
     if (isNthSeed(story, 2)) await missHundreds(story);
   },
@@ -43,7 +43,7 @@ async function joinWhileCutOff(story: ShardStory): Promise<void> {
   await join;
 }
 
-/** Each life of k2 opens a session in the directory. */
+/** Evicts k1's directory session before the join: k2 opens a new session after each restart. */
 async function joinWhenForgotten(story: ShardStory): Promise<void> {
   for (let i = 0; i < CROWD; i++) {
     story.crash('k2');

@@ -4,18 +4,18 @@ import { OVER_128, isNthSeed } from '#kit/wide';
 
 type Operation = Parameters<ShardStory['call']>[1];
 
-/** The second client calls only at the end, with a map that is very old by then. */
+/** Moves a shard over a hundred times. c2 stays idle until the end, so its map is very stale. */
 async function moveAgainAndAgain(story: ShardStory): Promise<void> {
   for (let i = 0; i <= OVER_128; i++) {
     await story.move(0, i % 2 === 0 ? 'g2' : 'g1');
     if (i % 13 === 0) await story.append('c1');
   }
-  // The 6 seconds of a calm network were not meant for reading so many configurations.
+  // This fault suspends the 6-second limit, which isn't meant for reading so many configurations.
   story.nemesis.beginFault({ kind: 'slow-disk', node: 's1', factor: 2 });
   for (let tries = 0; tries < 3; tries++) await story.get('c2');
 }
 
-/** The texts are short: a shard holds at most 4 KB. */
+/** Keep the values short, because a shard may hold at most 4 KB. */
 async function moveWithData(story: ShardStory, puts: readonly Operation[]): Promise<void> {
   for (const put of puts) await story.call('c1', put);
   await story.move(0, 'g2');

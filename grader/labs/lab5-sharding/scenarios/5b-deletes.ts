@@ -27,7 +27,7 @@ export default defineScenario({
       story.witness('saved', node.startsWith('g1') && 'snapshot' in cells),
     );
     const key = 'abcdefgh'.charAt(stays);
-    // More than a log may hold.
+    // Write more entries than a log may hold, to force a snapshot.
     for (let i = 0; i < 64; i++) await story.put('c2', { key });
     // A group that leaves must delete all of its shards.
     const num = await story.leave(['g2']);

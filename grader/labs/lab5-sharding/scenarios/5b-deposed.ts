@@ -3,7 +3,7 @@ import { defineScenario, fillLog, parseStep, type ShardStory } from '#kit/lab5';
 
 const SERVERS = ['g1a', 'g1b', 'g1c'];
 
-/** Separates one node from others, until it is told to end. */
+/** Partitions a node from `others` until `end` is called. */
 function cutOff({ nemesis }: ShardStory, node: string, others: readonly string[]) {
   const cuts = others.map((other) => nemesis.cut(node, other));
   return { end: () => cuts.forEach((cut) => cut.end()) };
@@ -31,7 +31,7 @@ export default defineScenario({
     const old = cutOff(story, leader, others);
     await story.move(0, 'g2');
     await fillLog(story, 'c2', 'g1');
-    // Now k1 can ask only the server that still believes that it leads.
+    // Now the only server of g1 that k1 can reach is the deposed leader.
     const rest = cutOff(story, 'k1', others);
     let isAsked = false;
     story.on('deliver', ({ node, message }) => {

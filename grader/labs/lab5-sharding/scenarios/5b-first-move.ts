@@ -14,7 +14,7 @@ export default defineScenario({
     const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
     const appendAll = (client: string): Promise<unknown> =>
       Promise.all(keys.map((key, clerk) => story.append(client, { key, clerk })));
-    // All register here: names that two groups have given are the matter of step B4.
+    // Register every clerk with g1, because IDs needn't be unique across groups until step B4.
     await appendAll('c1');
     await appendAll('c2');
     const num = await story.join(['g2']);

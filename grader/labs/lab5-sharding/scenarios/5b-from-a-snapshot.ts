@@ -22,7 +22,7 @@ export default defineScenario({
     );
     story.crash('g1');
     story.restart('g1');
-    // If g1 were still starting, c1 would turn to the new owner.
+    // Wait until g1 is serving again. Otherwise c1 would move on to the new owner.
     await story.get('c2', { key: 'abcdefgh'.charAt(story.map.newest.shards.lastIndexOf('g1')) });
     const stale = story.append('c1');
     await story.sleep(20);

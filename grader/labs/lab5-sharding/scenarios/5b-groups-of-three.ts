@@ -14,7 +14,7 @@ export default defineScenario({
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
     await story.append('c1');
-    // Time for the followers to apply it.
+    // Give the followers time to apply the write.
     await story.sleep(150);
     await story.compareCopies();
     let last = '';

@@ -21,7 +21,7 @@ export default defineScenario({
     );
     const repeated = story.call('c1', nthOperation(story, (seedNumber(story) - 1) % 3, 'a', value));
     await story.waitForProgress(() => loss.count > 0);
-    // A clerk may lose its patience, but it may not forget which call this is.
+    // However often the clerk times out and retries, it must keep its ID and sequence number.
     await story.sleep(5500);
     await story.move(0, 'g2');
     story.witness('retried', loss.count > 0 && story.map.hasArrived());

@@ -6,7 +6,7 @@ export default defineScenario({
   title: "a clerk with a stale shard map finds the shard's new owner.",
   note: '19-sharding#find-the-group',
   shape: 'story',
-  // If the program already moves shards, a wrong move is what leaves the clerk waiting.
+  // If the program already migrates shards, report a wrong move instead of the stall it causes.
   extraRules: ['moves-by-the-map', 'ends-by-deadline'],
   witnesses: { refused: 'a clerk was called again after five new configurations' },
   async run(story) {
@@ -19,14 +19,14 @@ export default defineScenario({
     await story.append('c1');
     const others = groups.filter((group) => group !== missed);
     for (let i = 0; i < 5; i++) await story.changeMap({ move: 1, to: others[i % 2] ?? '' });
-    // Before step B3, nobody moves shards. Nobody has used shard 1 so far, so it may be new.
+    // Shards don't migrate before step B3. Shard 1 is unused, so it can be installed empty.
     const hasMoved = await story.waitForProgress(() => story.map.hasArrived());
     if (!hasMoved) await story.install(1, others[0] ?? '', story.map.newest.num);
     story.witness('refused', story.map.newest.num > 5);
     await story.append('c1', { key: 'b' });
     await story.append('c1');
     await story.append('c2', { key: 'b' });
-    // Nobody can answer now. Each wait of the clerk has to know how much time is left.
+    // With all groups down, the clerk must cut each of its waits short to meet the deadline.
     story.crash(...groups);
     for (const within of [310, 330, 350, 370]) await story.append('c1', { within });
     story.restart(...groups);

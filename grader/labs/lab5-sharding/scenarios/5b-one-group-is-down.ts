@@ -2,7 +2,7 @@ import { defineScenario, nthOperation, type ShardStory } from '#kit/lab5';
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 
-/** One call for each shard. Those that are on their way may wait in vain. */
+/** Makes one call to each shard. Calls to migrating shards may time out. */
 async function callAll(story: ShardStory, within = 1000): Promise<void> {
   const operations = KEYS.map((key) => nthOperation(story, story.dice.integer(0, 3), key));
   await Promise.all(operations.map((one, clerk) => story.call('c1', one, { clerk, within })));
@@ -24,7 +24,7 @@ export default defineScenario({
     story.crash('g3');
     const join = story.join(['g3']);
     await story.waitForProgress(() => 'g3' in story.map.newest.groups);
-    // By then, the old owners may have frozen what they cannot hand over.
+    // Give the old owners time to freeze the shards that they can't hand over yet.
     await story.sleep(30);
     await callAll(story);
     story.restart('g3');
@@ -33,7 +33,7 @@ export default defineScenario({
     story.crash('g1');
     const next = story.join(['g4']);
     await story.waitForProgress(() => 'g4' in story.map.newest.groups);
-    // The second time, clerks know that g4 is the one to wait for.
+    // By the second round of calls, the clerks know that g4 is a new owner.
     await callAll(story);
     await callAll(story);
     story.witness('down', !story.isUp('g1'));

@@ -14,7 +14,7 @@ import { followRun } from '#kit/wide';
 const GROUPS = ['g1', 'g2', 'g3'];
 const CLIENTS = ['c1', 'c2', 'c3'];
 const ROUNDS = 14;
-/** With the answers in its sessions, a shard stays below the 4 KB of the contract. */
+/** Keeps a shard, including the results saved in its sessions, within the contract's 4 KB. */
 const MAX_VALUE_LENGTH = 64;
 
 export default defineScenario({
@@ -32,7 +32,7 @@ export default defineScenario({
     await story.join(GROUPS);
     const keys = drawShardKeys(dice, 4);
     const operations = new OperationDice(story, keys, MAX_VALUE_LENGTH);
-    // No step of a move is lost, late or repeated: that is the matter of part C.
+    // Only clients' messages are affected. Part C tests lost, late and duplicate migration steps.
     const run = followRun(story);
     strikeNodes(run, CLIENTS);
     const copies = copyRequests(run, {

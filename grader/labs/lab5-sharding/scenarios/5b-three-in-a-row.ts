@@ -15,7 +15,8 @@ export default defineScenario({
     for (const client of story.clientIds) await story.append(client);
     const first = story.map.newest.num;
     story.nemesis.delay(matchSteps('InstallShard'), 100);
-    // From its first owner on. The others have no old copy of it, which nobody deletes before B5.
+    // Start from the current owner, so that no other group has an old copy of the shard. Programs
+    // don't delete old copies before step B5.
     const start = groups.indexOf(story.map.newest.shards[0] ?? '');
     const moves = [1, 2, 3].map(async (i) => {
       await story.sleep(25 * (i - 1));

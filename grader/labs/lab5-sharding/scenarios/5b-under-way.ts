@@ -50,10 +50,10 @@ export default defineScenario({
     await story.join(['g1', 'g2']);
     const clerks = story.clientIds.flatMap((client) => [0, 1].map((clerk) => ({ client, clerk })));
     await Promise.all(clerks.map(({ client, clerk }) => story.append(client, { clerk })));
-    // The old owner keeps its copy for a while, and a clerk with an old map may ask for it.
+    // The old owner keeps its copy for a while, so a clerk with a stale map may try to read it.
     const late = story.nemesis.delay(matchSteps('DeleteShard'), 60);
     const until = story.now() + 400;
-    // Each call says what it found: a write that is lost, or done twice, shows at the next.
+    // Each write returns the previous value, so the next one reveals a lost or repeated write.
     const write = createWriter(story);
     const writes = clerks.map(async ({ client, clerk }) => {
       for (; story.now() < until; await story.sleep(story.dice.between(0, 10)))

@@ -3,16 +3,19 @@ import { crowdShard, defineScenario, parseStep, whilePaused, type ShardStory } f
 import { drawDuration, seedNumber } from '#kit/wide';
 
 const GROUPS = ['g1', 'g2', 'g3'];
-/** Only without one of the first two, a shard never arrives. */
+/** The steps that may be blocked. Only the first two can keep a shard from arriving. */
 const STEPS = ['FreezeShard', 'InstallShard', 'DeleteShard', 'DeleteShard'];
-/** After a group has deleted its last shard: time to note that it is not needed any more. */
+/** Time for the controller to record that a group is no longer needed, after its last delete. */
 const PAUSE: Millis = 3000;
-/** In the last of them, groups are away for more than a thousand timeouts of 300 ms. */
+/** On the last seed, the outage lasts for more than a thousand 300 ms timeouts. */
 const SEEDS = 19;
 const LONGEST_OUTAGE: Millis = 340_000;
 
 const isLongest = (story: ShardStory): boolean => seedNumber(story) % SEEDS === 0;
-/** A group and the directory are away from one life of k1. The dice miss this at some salts. */
+/**
+ * Seed 1 takes down both a group and the directory without restarting k1. With some salts, no
+ * random choice would cover that case.
+ */
 const isTotal = (story: ShardStory): boolean => seedNumber(story) % SEEDS === 1;
 
 export default defineScenario({
@@ -49,7 +52,7 @@ export default defineScenario({
     if (!isCrowded) await goAway(story, method === 'InstallShard' ? ['g1', 'g2'] : ['g3']);
     const { num } = story.map.newest;
     const isOver = (): boolean => (restarts || leave.isAnswered) && story.map.isFinished(num);
-    // A group is switched off only after `change` has resolved.
+    // A group may be shut down only after `change` has resolved.
     if ((await story.until(isOver, 20_000)) && leave.isAnswered) {
       await story.sleep(PAUSE);
       story.crash('g3');
@@ -60,7 +63,7 @@ export default defineScenario({
   },
 });
 
-/** Those who are asked for the step, the directory, or both, for longer than a call may take. */
+/** Takes down these groups, the directory, or both, for longer than a call's deadline. */
 async function goAway(story: ShardStory, groups: readonly string[]): Promise<void> {
   const both = [...groups, 's1'];
   const choices = isTotal(story) ? [both] : [groups, groups, ['s1'], both, both];

@@ -17,7 +17,7 @@ export default defineScenario({
     await story.move(0, 'g1');
     await story.append('c1');
     const { num, shards } = story.map.newest;
-    // k2 has read the map when it repeats a step of these moves, or writes the next configuration.
+    // Once k2 sends a migration step or writes the next configuration, it must have read the map.
     const isAfterReading = (message: Plain): boolean => {
       const operation = parseClientRequest(message)?.args.operation;
       const isWrite = operation?.key === configKey(num + 1) && operation.op !== 'get';
@@ -26,7 +26,7 @@ export default defineScenario({
     const busy = nemesis.hold({ from: 'k2', where: isAfterReading });
     const second = story.move(1, shards[1] === 'g2' ? 'g3' : 'g2', 'k2');
     await story.waitForProgress(() => busy.count > 0);
-    // However long k1 takes, k2 gets no further.
+    // Drop k2's other messages, so that it makes no progress however long k1 takes.
     const others = nemesis.drop({ from: 'k2', where: (message) => !isAfterReading(message) });
     const lost = nemesis.drop(
       matchSteps('FreezeShard', { from: 'k1', where: (step) => step.num > num }),

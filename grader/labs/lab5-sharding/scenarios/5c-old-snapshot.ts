@@ -16,7 +16,7 @@ export default defineScenario({
     const old = copySteps(story);
     await story.move(0, 'g1');
     old.lift();
-    // c3 keeps this map for long.
+    // c3 caches the current map, which will be stale by its next call.
     await story.append('c3');
     await story.move(0, 'g2');
     await story.append('c1');
@@ -33,7 +33,7 @@ export default defineScenario({
     }
     story.witness('late', isRestored && old.isComplete());
     await story.append('c3');
-    // k2 has not taken the steps of the newest configuration yet.
+    // k2 may first repeat the newest configuration's migration, which it hasn't seen yet.
     await story.move(0, 'g1', 'k2');
     await story.append('c1');
   },

@@ -72,7 +72,10 @@ export default defineScenario({
   },
 });
 
-/** In some runs, late steps then meet configurations whose numbers have one digit more. */
+/**
+ * Makes ten moves on some seeds, so that late steps with one-digit configuration numbers arrive
+ * when the current number has two digits.
+ */
 async function moveOften(story: ShardStory, key: string): Promise<void> {
   const early = followRun(story);
   copyRequests(early, {
@@ -84,7 +87,7 @@ async function moveOften(story: ShardStory, key: string): Promise<void> {
   early.stop();
 }
 
-/** The node that moves a shard is often stopped between two steps. */
+/** Occasionally crashes the node that is migrating a shard, between two steps. */
 function crashBetweenSteps(story: ShardStory, until: number): void {
   const { dice, nemesis } = story;
   story.on('send', ({ to, message }) => {

@@ -1,10 +1,10 @@
 import type { Millis } from '#harness';
 import { defineScenario, matchSteps, parseStep, type ShardStory } from '#kit/lab5';
 
-/** After a group has deleted its last shard: time to note that it is not needed any more. */
+/** Time for the controller to record that a group is no longer needed, after its last delete. */
 const PAUSE: Millis = 500;
 
-/** Has k1 take a group out of the map, and switches it off when its shards have moved. */
+/** Has k1 remove a group from the map, and shuts the group down once its shards have moved. */
 async function switchOff(story: ShardStory, group: string): Promise<void> {
   const num = await story.changeMap({ leave: [group] });
   await story.waitForProgress(() => story.map.isFinished(num));
@@ -13,7 +13,7 @@ async function switchOff(story: ShardStory, group: string): Promise<void> {
   story.crash(group);
 }
 
-/** A controller crashes when it has frozen shard 0: the next change begins with finishing this. */
+/** Restarts a controller after it freezes shard 0, leaving the migration unfinished. */
 async function leaveHalfMoved(story: ShardStory, controller: string): Promise<void> {
   const lost = story.nemesis.drop(matchSteps('InstallShard', { from: controller }));
   const [owner] = story.map.newest.shards;
@@ -24,7 +24,7 @@ async function leaveHalfMoved(story: ShardStory, controller: string): Promise<vo
   story.restart(controller);
 }
 
-/** Pauses a controller when it sends its first step. Some never send any. */
+/** Pauses a controller at its first migration request. In some designs, it never sends one. */
 function pauseAtStep(story: ShardStory, controller: string): { isPaused(): boolean; end(): void } {
   let fault: { end(): void } | undefined;
   story.on('send', ({ node, message }) => {
@@ -45,7 +45,7 @@ export default defineScenario({
     story.startClients(['c1', 'c2']);
     await story.join(['g1', 'g2', 'g3', 'g4']);
     await story.append('c1');
-    // c2 knows g4 as the owner of this key, and nobody there will tell it that its map is old.
+    // c2 caches g4 as this key's owner. Once g4 is shut down, c2 won't get a wrong-group reply.
     const key = 'abcdefgh'.charAt(story.map.newest.shards.indexOf('g4'));
     await story.append('c2', { key });
     await leaveHalfMoved(story, 'k2');
@@ -53,7 +53,7 @@ export default defineScenario({
     await story.append('c2', { key });
     await story.move(0, 'g1', 'k2');
     await story.move(0, 'g2', 'k2');
-    // k3 finds the moves of k1 half done, and goes on with them when their group is gone.
+    // k3 picks up k1's unfinished migrations, is paused, and resumes after g3 has been shut down.
     const pause = pauseAtStep(story, 'k3');
     const late = story.nemesis.hold(matchSteps('InstallShard', { from: 'k1' }));
     const left = switchOff(story, 'g3');

@@ -15,7 +15,7 @@ export default defineScenario({
     await story.join(['g1', 'g2', 'g3']);
     await story.move(0, 'g1');
     await story.append('c1');
-    // The loser may go on while the steps of the winner are still on their way.
+    // The controller that loses the race may proceed while the winner's deletes are in flight.
     story.nemesis.delay(matchSteps('DeleteShard'), 60);
     let late = copySteps(story);
     for (const [one, other] of [

@@ -18,10 +18,10 @@ import {
 } from '#kit/wide';
 
 const GROUPS = ['g1', 'g2'];
-/** With the answers in its sessions, a shard stays below the 4 KB of the contract. */
+/** Keeps a shard, including the results saved in its sessions, within the contract's 4 KB. */
 const MAX_VALUE_LENGTH = 64;
 
-/** One transaction writes all these pairs of key and value, and another reads them. */
+/** Writes all the key-value pairs in one transaction, and reads them in another. */
 async function writeTogether(story: ShardStory, pairs: readonly TextPair[]): Promise<void> {
   const writes = pairs.map(([key, value]) => ({ op: 'cas', key, expected: null, value }) as const);
   await story.transact('c1', writes);
@@ -70,7 +70,7 @@ export default defineScenario({
       const value = dice.chance(0.6) ? draws.drawAwkwardValue() : draws.drawOwnText();
       return { op: 'cas', key, expected, value } as const;
     };
-    // One call after another: only then can a rule judge values that are written twice.
+    // The calls must not overlap, or the rules couldn't check values that are written twice.
     await story.append('c2', { key: dice.pick(keys) });
     for (let i = Math.max(25, drawCount(dice, 1, 120)); i > 0; i--) {
       const operations = dice

@@ -38,7 +38,7 @@ export default defineScenario({
       late: [FOREVER, FOREVER],
       max: 100,
     });
-    // c1 makes more than ten transactions, and c2 makes the last.
+    // c1 runs more than ten transactions, and then c2 overwrites every key.
     for (let i = 0; i < 6; i++) await transfer(story, 'c1', dice.shuffled(keys).slice(0, 2));
     await transfer(story, 'c2', keys);
     run.stop();
@@ -48,10 +48,10 @@ export default defineScenario({
       await transfer(story, 'c2', keys);
     }
     if (dice.chance(0.6)) await withTemporaryClient(story, (client) => story.get(client, { key }));
-    // The copies are addressed to the first owner, so the shard comes back.
+    // Move the shard an even number of times, because the duplicates go to its original owner.
     for (let i = dice.pick([0, 2]); i > 0; i--) await moveKey(story, key);
     if (dice.chance(0.5)) await restartOwner(story, key);
-    // The first copies find no locks, and later ones meet those of other transactions.
+    // Half of the duplicates arrive while no keys are locked, and others during new transactions.
     copies.release(Math.ceil(copies.count / 2));
     await story.sleep(20);
     const until = story.now() + 150;

@@ -1,7 +1,7 @@
 import { defineScenario, matchDecisions, readKeys, replaceKeys } from '#kit/lab5';
 
 const KEYS = ['a', 'b'];
-/** Longer than anybody respects a lock. */
+/** Long enough for another client to give up waiting for a lock. */
 const LOSS_TIME = 400;
 
 export default defineScenario({
@@ -25,7 +25,7 @@ export default defineScenario({
       const read = await readKeys(story, 'c1', KEYS);
       if (read.status !== 'ok') return;
       const decisions = nemesis.drop(matchDecisions('c1', loss));
-      // A program that tells too early tells only one of the groups.
+      // If the program sends its decision before recording it, only one group receives it.
       const telling = nemesis.drop({ from: 'c1', to: 'g2', method: 'DecideTransaction' });
       const write = replaceKeys(story, 'c1', KEYS, read.answers);
       await story.waitForProgress(() => decisions.count > 0);

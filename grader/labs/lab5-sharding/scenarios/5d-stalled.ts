@@ -57,7 +57,7 @@ export default defineScenario({
   },
 });
 
-/** Harms c1 when so many servers have replied to it: to a lock, a decision, or its telling. */
+/** Starts a fault when c1 is sent its `count`th reply, from either a group or the directory. */
 function stopAfterReplies(story: ShardStory, count: number, harm: FaultKind) {
   const stall: { fault?: { end(): void } } = {};
   const isReplyTo = (client: NodeId, message: Plain): boolean =>
@@ -69,10 +69,10 @@ function stopAfterReplies(story: ShardStory, count: number, harm: FaultKind) {
   return stall;
 }
 
-/** How likely something is, and what it is. */
+/** An action and its probability. */
 type Interlude = readonly [number, () => Promise<unknown>];
 
-/** What the locks have to survive, and then how another client meets them. */
+/** Picks random disruptions that c1's locks must survive, then calls by c2 that run into them. */
 function drawInterludes(story: ShardStory, keys: readonly string[]): (() => Promise<unknown>)[] {
   const { dice, nemesis } = story;
   const forBoth = (act: (story: ShardStory, key: string) => Promise<void>) => async () => {
@@ -84,7 +84,7 @@ function drawInterludes(story: ShardStory, keys: readonly string[]): (() => Prom
     await story.get('c2', { key: dice.pick(keys), within: 1000 });
     cut.end();
   };
-  // In the order in which most clerks lock them.
+  // Writes the keys in shard order, which is how most clerks lock them.
   const putEach = async (): Promise<void> => {
     for (const key of keys.toSorted((a, b) => shardOf(a) - shardOf(b)))
       await story.put('c2', { key });

@@ -35,7 +35,7 @@ export default defineScenario({
     const servers = varyGroupSize(story, 'swarm');
     const groups = GROUPS.slice(0, servers === 1 ? 3 : 2);
     story.startCluster({ groups: groups.length, servers, transactions: true });
-    // Two clerks of one client need different names, too.
+    // Transaction IDs must also be unique among the clerks of one client.
     const clerks = dice.pick([1, 1, 2]);
     story.startClients(['c1', 'c2', 'c3'].slice(0, 4 - clerks), clerks);
     let written = 0;

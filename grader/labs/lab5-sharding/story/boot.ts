@@ -1,11 +1,11 @@
-/** What runs on the nodes of a story, and what their given code tells the monitors. */
+/** Starts the student's program on a node, with probes that report to the monitors. */
 import { copyPlain, type BootNode, type Plain } from '#harness';
 import { createRaftWatcher } from '#kit/lab4';
 import type { NodeConfig, RaftWatcher } from '../../../../labs/lab5-sharding/node.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 
 type WithoutWatcher<C> = C extends NodeConfig ? Omit<C, keyof RaftWatcher> : never;
-/** What a story says of a node. The monitors are told the same. */
+/** A node's configuration, which the monitors receive in the `role` probe. */
 export type NodeRole = WithoutWatcher<NodeConfig>;
 
 export function createShardBoot(program: NodeProgram, role: Plain): BootNode {

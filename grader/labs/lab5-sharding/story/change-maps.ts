@@ -3,7 +3,7 @@ import type { Change, GroupId, Shard } from '../../../../labs/lab5-sharding/type
 import { endsWithBareMajority, sleepThroughFaults } from '../../../kit/bare-majority.ts';
 import type { ShardStory } from './shard-story.ts';
 
-/** A shard moves, or a group comes or goes. */
+/** Picks a random move, join or leave. */
 function drawChange(
   { dice, map, serversOf }: ShardStory,
   groups: readonly GroupId[],
@@ -14,7 +14,7 @@ function drawChange(
   return to in map.newest.groups ? { leave: [to] } : { join: serversOf([to]) };
 }
 
-/** Has each controller change the map, one change after the other. */
+/** Has each controller make random changes to the map, one at a time, until the given time. */
 export async function changeMapsUntil(
   story: ShardStory,
   controllers: readonly NodeId[],
@@ -34,7 +34,7 @@ export async function changeMapsUntil(
   await Promise.all(controllers.map(work));
 }
 
-/** Repeats a round of faults until it has met enough moves: a correct controller may be slow. */
+/** Runs up to four rounds of faults until `isEnough`, because a correct controller may be slow. */
 export async function repeatRounds(
   isEnough: () => boolean,
   runRound: (isFirst: boolean) => Promise<void>,
@@ -59,10 +59,10 @@ export async function endRound(
   await Promise.all(traffic);
 }
 
-/** Rules find out why an answer takes so long. */
+/** The scenario stops waiting after this long, and leaves slow calls to the progress rules. */
 const MAX_ANSWER_TIME: Millis = 20_000;
 
-/** Asks a node that is up for something, and waits until it has answered, or has crashed. */
+/** Calls `ask` if the node is up, and waits for a result, a crash or a timeout. */
 export async function waitForAnswer(
   story: ShardStory,
   node: NodeId,

@@ -3,27 +3,28 @@ import { parseClientReply, parseClientRequest, requestsIn, valueAfter } from '#k
 import type { Key, Operation, Session, Value } from '#lab4';
 import type { NodeRole } from './boot.ts';
 
-/** An operation that the directory has executed. */
+/** A change to a key in the directory. */
 export type DirectoryWrite = { readonly key: Key; readonly before: Value; readonly value: Value };
 
-/** Of so many sessions, the directory forgets none. */
+/** The directory must keep at least this many sessions. */
 const MIN_KEPT_SESSIONS = 20;
 
 /**
- * What the directory holds, read off its log. Like its servers, it executes no request of a client
- * again, and none that arrives after a later one.
+ * Reconstructs the directory's contents from its log. Like the real servers, it skips duplicate and
+ * outdated requests.
  *
- * With many clients, the log does not show whose session was forgotten. From then on, a write
- * counts when a reply shows its value: nobody can know of it earlier.
+ * Once there are enough clients for sessions to expire, the log no longer shows which writes were
+ * executed. From then on, a write counts when a reply reveals its value, since no client could know
+ * of it earlier.
  */
 export class DirectoryStore {
   readonly #servers = new Set<NodeId>();
   readonly #values = new Map<Key, Value>();
-  /** The number of the last request of each client. */
+  /** The highest sequence number of each client. */
   readonly #lastRequests = new Map<string, number>();
-  /** Writes in the log that no reply has shown yet. */
+  /** Writes that are in the log, but that no reply has confirmed yet. */
   readonly #doubtful = new Map<Key, readonly Operation[]>();
-  /** Requests to the directory, by their calls. */
+  /** The operation of each request to the directory, by call number. */
   readonly #requests = new Map<number, Operation>();
   #registrations = 0;
   #lastApplied = 0;
@@ -32,7 +33,7 @@ export class DirectoryStore {
     return this.#values.get(key) ?? null;
   }
 
-  /** Returns what an event has changed. */
+  /** Returns the writes that this event reveals. */
   observe(event: TraceEvent): readonly DirectoryWrite[] {
     if (event.type === 'probe') return this.#observeProbe(event);
     if (event.type !== 'deliver' && event.type !== 'send') return [];
@@ -69,7 +70,7 @@ export class DirectoryStore {
     return [answer, valueAfter(answer, asked)].flatMap((value) => this.#confirm(asked.key, value));
   }
 
-  /** The key has held this value. So the doubtful write that leaves it was executed. */
+  /** Executes the unconfirmed write that produces `value`, which a reply has just revealed. */
   #confirm(key: Key, value: Value): readonly DirectoryWrite[] {
     const doubtful = this.#doubtful.get(key) ?? [];
     const place = doubtful.findIndex((one) => valueAfter(this.read(key), one) === value);

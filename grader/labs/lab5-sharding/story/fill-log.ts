@@ -3,7 +3,7 @@ import { writeUntilSnapshot } from '#kit/lab4';
 import type { GroupId } from '../../../../labs/lab5-sharding/types.ts';
 import type { ShardStory } from './shard-story.ts';
 
-/** Needs a client with so many clerks. */
+/** The client passed to `fillLog` must have at least this many clerks. */
 const CLERKS = 4;
 
 /** Has a group execute requests for one of its shards, until it has saved a new snapshot. */

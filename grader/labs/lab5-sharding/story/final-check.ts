@@ -18,9 +18,9 @@ import { deliverLateSteps, varyLastMove } from './setup.ts';
 import type { ShardStory } from './shard-story.ts';
 import { replaceKeys } from './transactions.ts';
 
-/** The progress rules end a stuck run sooner, even with a bare majority. */
+/** A fallback timeout. The progress rules end a stuck run sooner, even with a bare majority. */
 const MAX_WAIT: Millis = 60_000;
-/** `clerk-recovers` ends the run after fewer failed calls. */
+/** A fallback limit. `clerk-recovers` ends the run after fewer failed calls. */
 const MAX_CALLS = 6;
 
 const createKey = (shard: Shard): Key => `${'abcdefgh'.charAt(shard)}-final`;

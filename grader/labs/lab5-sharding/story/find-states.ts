@@ -1,4 +1,4 @@
-/** The state in question is where a shard is; after that, what it is in Lab 4. */
+/** Finds the state relevant to a violation: as in Lab 4, plus the shard's last migration step. */
 import type { NodeId, TraceEvent } from '#harness';
 import {
   findKvStates,
@@ -19,10 +19,10 @@ import { isFields } from '../../../kit/values.ts';
 import { formatStep } from './labels.ts';
 import { parseStep, parseStepReply } from './wire.ts';
 
-/** A clerk breaks these wherever the shard is. */
+/** Violations of these rules don't depend on which group has the shard. */
 const CLERK_RULES = /(ends-by-deadline|honest-outcome|returns-own-answer|asks-seldom)$/;
 
-/** The shard of the latest request in the proof that has one, or else the shard of its key. */
+/** Returns the shard named by the proof's latest request that has one, or else the key's shard. */
 function findShard(run: FailedRun): Shard | undefined {
   for (const { event, request = event } of run.proving) {
     const args = 'message' in request && isFields(request.message) && request.message['args'];
@@ -32,14 +32,14 @@ function findShard(run: FailedRun): Shard | undefined {
   return key === undefined ? undefined : shardOf(key);
 }
 
-/** The commands in a log are the student's. The reply to a step shows that a group has taken it. */
+/** Tracks a shard through the replies to its steps, because the log format is up to the student. */
 const createShardState = (shard: Shard, needsMove: boolean): InvolvedState => ({
   caption: `its last ok for shard ${shard}`,
   describeChange({ event, request }) {
     if (event.type !== 'send' || parseStepReply(event.message)?.reply.status !== 'ok')
       return undefined;
     const step = request && parseStep(request.message);
-    // That a shard once began empty explains nothing about a transaction.
+    // A shard's initial, empty install is irrelevant to a transaction.
     if (needsMove && step?.args.state === null) return undefined;
     return step?.args.shard === shard ? `replies ok to ${formatStep(step)}` : undefined;
   },
@@ -50,7 +50,7 @@ export const findStates: FindStates = (run) => {
   if (lab !== undefined) return findKvStates(run);
   // The rules of part A are about configurations, which never change.
   if (from.startsWith('A') || CLERK_RULES.test(id)) return [];
-  // Only a transaction keeps something of its own in the directory.
+  // The directory's state matters only for transactions, which store their decisions there.
   const isTransaction = from.startsWith('D');
   const ofGroups = { ...run, proving: run.proving.filter(({ event }) => !isAtDirectory(event)) };
   const shard = findShard(ofGroups);
@@ -65,7 +65,7 @@ const isAtDirectory = (event: TraceEvent): boolean =>
   ('from' in event && isDirectory(event.from)) ||
   ('to' in event && isDirectory(event.to));
 
-/** Writes to the directory stay, and so does each read that finds something. */
+/** Matches routine directory events: not write requests, or replies that carry a value. */
 function isDirectoryRoutine({ event, request }: LinkedEvent): boolean {
   if (event.type !== 'send' && event.type !== 'deliver')
     return (event.type === 'probe' || 'cells' in event) && isDirectory(event.node);
@@ -73,7 +73,7 @@ function isDirectoryRoutine({ event, request }: LinkedEvent): boolean {
   const asked = parseClientRequest(request?.message ?? event.message)?.args.operation;
   const { reply } = parseClientReply(event.message) ?? {};
   const isEmpty = !reply || (reply.status === 'ok' && reply.answer === null);
-  // The request of a reply may be older than the events at hand.
+  // `asked` may be missing, because a reply's request can predate the available events.
   return isEmpty && (!asked || asked.op === 'get');
 }
 

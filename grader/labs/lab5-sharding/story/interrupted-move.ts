@@ -1,4 +1,4 @@
-/** One story for each moment at which a move can be interrupted. */
+/** Generates a scenario for each point at which a migration can be interrupted. */
 import type { NodeId } from '#harness';
 import type { OngoingFault } from '../../../kit/nemesis.ts';
 import type { ScenarioOf } from '../../../kit/scenario.ts';
@@ -16,10 +16,10 @@ const MOMENTS: Readonly<Record<Moment, string>> = {
   DeleteShard: 'deleting an old copy',
 };
 
-/** When so little of a move is done, another controller has to finish it. */
+/** If a migration is interrupted at these points, another controller has to finish it. */
 const NEEDS_RECOVERY: readonly Moment[] = ['created', 'FreezeShard'];
 
-/** Keeps copies of all steps that are sent until they are lifted. */
+/** Holds a duplicate of every migration request until `lift` is called. `release` delivers them. */
 export function copySteps({ nemesis }: ShardStory) {
   const copies = STEPS.map((step) => nemesis.holdCopy(matchSteps(step)));
   return {
@@ -32,8 +32,9 @@ export function copySteps({ nemesis }: ShardStory) {
 }
 
 /**
- * Stops whoever waits for a step as soon as it is done: a controller, or a server that fetches its
- * shards itself. Such a server is back soon, for its group has no other.
+ * Crashes or pauses the node that is driving the migration as soon as `moment` is reached. That is
+ * a controller, or a server that fetches its own shards. A server comes back quickly, because it
+ * may be the only one in its group.
  */
 function interruptAt(
   story: ShardStory,
@@ -59,12 +60,12 @@ function interruptAt(
   return interrupted;
 }
 
-/** Between two late messages: long enough for each to be applied. */
+/** The delay between late duplicates, long enough for each to be applied. */
 const PAUSE = 15;
 
 type CopiedSteps = ReturnType<typeof copySteps>;
 
-/** Old copies arrive one after the other, and after each of them somebody writes. */
+/** Delivers the held duplicates one step at a time, with a write after each step. */
 async function releaseCopies(story: ShardStory, { copies }: CopiedSteps): Promise<void> {
   for (const copy of copies) {
     copy.release();
@@ -73,14 +74,14 @@ async function releaseCopies(story: ShardStory, { copies }: CopiedSteps): Promis
   }
 }
 
-/** Shard 0 moves from g1 to g2 and back, and somebody is stopped while it moves once more. */
+/** Moves shard 0 from g1 to g2 and back, and then interrupts a third migration. */
 async function interruptMove(story: ShardStory, moment: Moment, kind: Interruption): Promise<void> {
   await story.move(0, 'g1');
   await story.append('c1');
   const old = copySteps(story);
   await story.move(0, 'g2');
   old.lift();
-  // c3 keeps this map for long.
+  // c3 caches the current map, which will be stale by its next call.
   await story.append('c3');
   await story.move(0, 'g1');
   await story.append('c1');
@@ -101,7 +102,7 @@ async function interruptMove(story: ShardStory, moment: Moment, kind: Interrupti
   await releaseCopies(story, own);
   story.witness('late', old.isComplete() && isInterrupted);
   interrupted.fault?.end();
-  // All has been done without k1, and it has to find that out.
+  // When k1 resumes, it must notice that its migration has already been finished.
   if (kind === 'pause') await change;
 }
 

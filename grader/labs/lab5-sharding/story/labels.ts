@@ -1,4 +1,4 @@
-/** Steps, changes and configurations in a few words, for timelines and reports. */
+/** Short descriptions of migration steps, changes and configurations, for timelines and reports. */
 import {
   shorten,
   type NameMessage,
@@ -23,11 +23,11 @@ import { formatOwners } from '../rules/map/map-problems.ts';
 import { parseConfig } from './map-tracker.ts';
 import { parseStep, parseStepReply, type StepRequest } from './wire.ts';
 
-/** `FreezeShard 3 for 7`: a shard, and the configuration that moves it. */
+/** Formats a step, such as `FreezeShard 3 for 7` for shard 3 and configuration 7. */
 export const formatStep = ({ method, args }: Omit<StepRequest, 'call'>): string =>
   `${method} ${args.shard} for ${args.num}`;
 
-/** `join g1, g2`; `move 0 to g2`. */
+/** Formats a change, such as `join g1, g2` or `move 0 to g2`. */
 export function formatChange(change: Change): string {
   if ('join' in change) return `join ${Object.keys(change.join).join(', ')}`;
   return 'leave' in change
@@ -35,14 +35,14 @@ export function formatChange(change: Change): string {
     : `move ${change.move} to ${change.to}`;
 }
 
-/** `get a, cas b nothing → v1.` */
+/** Formats a transaction, such as `get a, cas b nothing → v1`. */
 export const formatTransaction = (operations: readonly Operation[]): string =>
   operations.map(formatOperation).join(', ');
 
 const formatDecision = (commit: Plain | undefined): string =>
   commit === true ? 'commit' : 'abort';
 
-/** `c1#2: get a, cas b nothing → v1.`; `c1#2: commit` */
+/** Formats a prepare as `c1#2: get a, cas b nothing → v1`, or a decision as `c1#2: commit`. */
 function formatTransactionArgs({ id = null, operations, commit }: Fields): string {
   const what = Array.isArray(operations)
     ? formatTransaction(operations as unknown as readonly Operation[])
@@ -50,7 +50,7 @@ function formatTransactionArgs({ id = null, operations, commit }: Fields): strin
   return `${shorten(id)}: ${what}`;
 }
 
-/** What a group is asked to do for a transaction, or says about it. */
+/** Describes a PrepareTransaction or DecideTransaction request or reply. */
 function describeTransaction(message: Plain): string | undefined {
   const { kind, method, args, reply } = message as Partial<RpcMessage> & Fields;
   if (method !== 'PrepareTransaction' && method !== 'DecideTransaction') return undefined;
@@ -62,11 +62,11 @@ function describeTransaction(message: Plain): string | undefined {
   return by === undefined ? shorten(status) : `${shorten(status)} by ${shorten(by)}`;
 }
 
-/** `v1., nothing` */
+/** Formats a transaction's results, such as `v1, nothing`. */
 export const formatTransactionAnswers = (answers: readonly Value[]): string =>
   answers.map(formatValue).join(', ');
 
-/** `configuration 3: g1 g1 g2 …`, where a text is one. */
+/** Formats a value as `configuration 3: g1 g1 g2 …`, if it is a configuration. */
 function formatConfig(text: Value | undefined): string | undefined {
   const config = parseConfig(text ?? null);
   return config && `configuration ${config.num}: ${formatOwners(config.shards)}`;
@@ -87,8 +87,8 @@ function describe(message: Plain): string {
 }
 
 /**
- * What the log of a group says of a shard or of a transaction, if it stands there as the skeletons
- * and the README write it: `freeze 0 for 7`, `prepare c1#2`.
+ * Describes a shard or transaction command, such as `freeze 0 for 7` or `prepare c1#2`. Recognizes
+ * only the formats that the skeletons and the README use.
  */
 function findShardCommand(command: Plain): string | undefined {
   if (!isFields(command)) return undefined;
@@ -101,7 +101,7 @@ function findShardCommand(command: Plain): string | undefined {
     : Object.values(command).map(findShardCommand).find(Boolean);
 }
 
-/** A command in the log of a group, or of the directory. */
+/** Formats a command from a group's or the directory's log. */
 export const formatCommand = (command: Plain): string =>
   findShardCommand(command) ?? formatKvCommand(command);
 
@@ -111,7 +111,7 @@ function describeProbe(name: string, data: Plain): string | undefined {
   return `applies ${index}: ${formatCommand(command)}`;
 }
 
-/** `move 0 to g2`; `balanced g1 g1 g1 g1 g1 g1 g1 g1, for g1 g2`. */
+/** Formats a call, such as `move 0 to g2` or `balanced g1 g1 g1 g1 g1 g1 g1 g1, for g1 g2`. */
 function describeCall(name: string, args: readonly Plain[]): string {
   if (name === 'change') return formatChange(args[0] as Change);
   if (name === 'transact') return formatTransaction(args[1] as readonly Operation[]);
@@ -131,7 +131,7 @@ function describeOutcome(value: Plain): string {
 function describeAnswer(name: string, value: Plain): string {
   if (name === 'change') return `configuration ${(value as Changed | null)?.num}`;
   if (name === 'transact') return describeOutcome(value);
-  // What a student's function returns may be anything.
+  // The student's function may return a value of any type.
   if (name === 'balanced' && Array.isArray(value))
     return value.map((one) => shorten(one)).join(' ');
   return kvLabels.describeAnswer?.(name, value) ?? shorten(value);
@@ -149,7 +149,7 @@ export const labels: TimelineLabels = guardLabels({
   describeAnswer,
 });
 
-/** `FreezeShard 3 for 7`, and its reply by the same name; other messages as in Lab 4. */
+/** Names a step `FreezeShard 3 for 7`, adding `re` for its reply. Other names are as in Lab 4. */
 export function createMessageNamer(): NameMessage {
   const nameKvMessage = createKvMessageNamer();
   const steps = new Map<number, string>();

@@ -12,16 +12,16 @@ import { parseStep, parseStepReply, type StepMethod, type StepRequest } from './
 
 export const ALL_SHARDS: readonly Shard[] = Array.from({ length: SHARDS }, (_, shard) => shard);
 
-/** A shard that a configuration gives to another group. */
+/** The reassignment of a shard to a different group in configuration `num`. */
 export type ShardMove = {
   readonly shard: Shard;
   readonly num: number;
-  /** Null if nobody has had it before. */
+  /** Null if the shard had no previous owner. */
   readonly from: GroupId | null;
   readonly to: GroupId;
 };
 
-/** The number in `config/7`. */
+/** Extracts the number from a key such as `config/7`. */
 export function configNumber(key: string): number | undefined {
   const [, num] = /^config\/(\d+)$/.exec(key) ?? [];
   return num === undefined ? undefined : Number(num);
@@ -33,14 +33,14 @@ export const isOwners = (value: Plain | undefined): value is Config['shards'] =>
 const isNames = (value: Plain): boolean =>
   Array.isArray(value) && value.every((name) => typeof name === 'string');
 
-/** Whether a value has the form of a configuration. Rules say whether it is the right one. */
+/** Whether a value has the shape of a configuration. The rules check its contents. */
 export function isConfig(value: Plain): value is Config {
   const { num, shards, groups } = isFields(value) ? value : {};
   const hasGroups = isFields(groups) && Object.values(groups).every(isNames);
   return Number.isInteger(num) && isOwners(shards) && hasGroups;
 }
 
-/** A configuration as it is written in the directory; undefined if the text is none. */
+/** Parses a configuration stored in the directory. Returns undefined if it is invalid. */
 export function parseConfig(text: string | null): Config | undefined {
   try {
     const config = JSON.parse(text ?? '') as Plain;
@@ -56,11 +56,11 @@ export const movesBetween = (before: Config, after: Config): readonly ShardMove[
     return to === null || to === from ? [] : [{ shard, num: after.num, from, to }];
   });
 
-/** A configuration that the log of the directory brings. */
+/** A write to a configuration's key in the directory. */
 export type ConfigWrite = {
   readonly num: number;
   readonly text: string;
-  /** What stood there before. */
+  /** The key's previous value. */
   readonly before: string | undefined;
   readonly at: Millis;
   readonly node: NodeId;
@@ -68,9 +68,9 @@ export type ConfigWrite = {
   readonly event: EventOf<'probe' | 'send' | 'deliver'>;
 };
 
-/** What a run shows of the map: which configurations stand, and how far their moves have come. */
+/** Tracks the configurations written during a run, and the progress of their migrations. */
 export class MapTracker {
-  /** By their numbers. */
+  /** Indexed by configuration number. */
   readonly configs: Config[] = [FIRST_CONFIG];
   /** Cached, because scenarios check for finished moves after every event. */
   readonly #moves: (readonly ShardMove[])[] = [];
@@ -88,7 +88,7 @@ export class MapTracker {
     return this.configs.at(-1) ?? FIRST_CONFIG;
   }
 
-  /** The moves of a configuration; none if it does not stand. */
+  /** Returns a configuration's moves, or none if it hasn't been written. */
   movesOf(num: number): readonly ShardMove[] {
     const [before, after] = [this.configs[num - 1], this.configs[num]];
     return before && after ? (this.#moves[num] ??= movesBetween(before, after)) : [];
@@ -103,7 +103,7 @@ export class MapTracker {
     return undefined;
   }
 
-  /** The first move of a shard that has to happen before its newest owner can have it. */
+  /** Returns the earliest unfinished move that keeps a shard from reaching its newest owner. */
   findOpenMove(shard: Shard): ShardMove | undefined {
     let open: ShardMove | undefined;
     for (let { num } = this.newest; num > 0; num--) {
@@ -116,7 +116,7 @@ export class MapTracker {
     return open;
   }
 
-  /** When a server first said that a step is done. */
+  /** When a server first confirmed a step. */
   doneAt(step: StepMethod, { shard, num }: Pick<ShardMove, 'shard' | 'num'>): Millis | undefined {
     return this.#done.get(`${step} ${shard} ${num}`);
   }
@@ -130,14 +130,14 @@ export class MapTracker {
     return this.movesOf(num).every((move) => this.isDone('InstallShard', move));
   }
 
-  /** Whether the old owners have deleted them, too. */
+  /** Like `hasArrived`, but the old owners must also have deleted their copies. */
   isFinished(num: number): boolean {
     const isDeleted = (move: ShardMove): boolean =>
       move.from === null || this.isDone('DeleteShard', move);
     return this.hasArrived(num) && this.movesOf(num).every(isDeleted);
   }
 
-  /** Whether a group is not in the map, and has deleted what it had: nobody needs it. */
+  /** Whether a group is no longer needed: it isn't in the map, and has deleted all its shards. */
   hasLeft(group: GroupId): boolean {
     const isFree = (move: ShardMove): boolean =>
       move.from !== group || this.isDone('DeleteShard', move);

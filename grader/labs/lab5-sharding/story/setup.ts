@@ -1,4 +1,4 @@
-/** Varies by seed what scenarios leave open. Seed 1 always gets the plainest setup. */
+/** Uses the seed to vary setup that scenarios don't specify. Seed 1 gets the simplest setup. */
 import type { Intervention, NodeId } from '#harness';
 import { askUntilAnswered, keepLateRequests } from '#kit/lab4';
 import type { Key } from '#lab4';

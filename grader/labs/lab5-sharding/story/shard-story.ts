@@ -17,38 +17,38 @@ import { MapTracker } from './map-tracker.ts';
 
 const DIRECTORY: readonly NodeId[] = ['s1'];
 const PLANNER: NodeId = 'k1';
-/** A move that takes longer is none of the story's business: a rule waits for it. */
+/** The scenario stops waiting after this long, and leaves slow migrations to the progress rules. */
 const MAX_MOVE_TIME: Millis = 3000;
 /** Longer than any correct controller needs, whatever fails. */
 const MAX_CHANGE_TIME: Millis = 30_000;
 
 type ClusterOptions = {
   readonly groups: number;
-  /** In each group: 1 or 3. */
+  /** The number of servers per group: 1 or 3. */
   readonly servers?: number;
   readonly controllers?: number;
-  /** Without controllers, there is none unless it is asked for. */
+  /** Whether to start the directory. Defaults to true if there are any controllers. */
   readonly directory?: boolean;
-  /** Part A: groups that hold nothing, and agree to everything. */
+  /** Part A: use stub groups that store nothing and confirm every migration step. */
   readonly areStandIns?: boolean;
-  /** Part D: groups and clerks that know transactions. */
+  /** Part D: use groups and clerks that support transactions. */
   readonly transactions?: boolean;
 };
 
 export type TransactOptions = {
   readonly within?: Millis;
-  /** Which clerk of the client makes the transaction: 0 unless said. */
+  /** Which of the client's clerks runs the transaction. Defaults to 0. */
   readonly clerk?: number;
 };
 
-/** Lab 5's stories: a directory, groups of servers, and those who move shards between them. */
+/** The context of a Lab 5 scenario: a directory, replica groups, controllers and clients. */
 export class ShardStory extends KvStory {
   /**
    * Tracks the shard map. `map.newest` is the latest `Config`. There are 8 shards, and keys that
    * start with a to h belong to shards 0 to 7.
    */
   readonly map = new MapTracker();
-  /** It is in shard 0. */
+  /** This key is in shard 0. */
   protected override readonly defaultKey = 'a';
   /** @internal The controllers that `startCluster` has started. */
   readonly controllerIds: NodeId[] = [];
@@ -60,7 +60,7 @@ export class ShardStory extends KvStory {
   #forged = 0;
   #groups: Config['groups'] = {};
   #areStandIns = false;
-  /** What is said of the nodes of part D, and of no others. */
+  /** Merged into the roles of servers and clients. Empty except in Part D. */
   #transactions: { readonly transactions?: true } = {};
 
   constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
@@ -96,7 +96,7 @@ export class ShardStory extends KvStory {
       this.#start(`k${i}`, { role: 'controller', directory: DIRECTORY });
   }
 
-  /** Servers g1a, g1b, g1c; the only server of a group has the group's name. */
+  /** Starts servers such as g1a, g1b and g1c, or a single server with the group's ID. */
   #startGroup(group: GroupId, count: number): void {
     const servers = count === 1 ? [group] : ['a', 'b', 'c'].map((letter) => group + letter);
     this.#groups = { ...this.#groups, [group]: servers };
@@ -175,7 +175,7 @@ export class ShardStory extends KvStory {
     const answer: { num?: number } = {};
     const asked = this.#changes.invoke(controller, 0, 'change' satisfies keyof Application, change);
     void asked.then((value) => void (answer.num = (value as Changed).num));
-    // Some wrong programs ask a group that is switched off, again and again.
+    // A buggy controller may keep retrying a group that has been shut down, so limit the wait.
     await this.until(() => answer.num !== undefined, MAX_CHANGE_TIME);
     return answer.num ?? this.map.newest.num;
   }
@@ -207,11 +207,11 @@ export class ShardStory extends KvStory {
   readonly serversOf = (groups: readonly GroupId[]): Config['groups'] =>
     Object.fromEntries(groups.map((group) => [group, this.#groups[group] ?? []]));
 
-  /** B1, B2: gives a group of one server a new shard. In later steps, controllers do it. */
+  /** Steps B1 and B2: installs an empty shard on a single-server group, as a controller would. */
   async install(shard: Shard, group: GroupId, num = 1): Promise<void> {
     const args = { shard, num, state: null };
     this.scriptedOwners.set(shard, group);
-    // No call of a node has such a number.
+    // Negative numbers can't collide with those of real calls.
     const call = -++this.#forged;
     this.nemesis.forge('k1', group, { kind: 'rpc', method: 'InstallShard', call, args });
     await this.until(() => this.map.isDone('InstallShard', { shard, num }), MAX_MOVE_TIME);
@@ -240,7 +240,7 @@ export class ShardStory extends KvStory {
     await this.askClerk(client, [], 'transact' satisfies keyof Application, clerk, operations, {});
   }
 
-  // ---- The end ----
+  // ---- Ending a scenario ----
 
   protected override waitUntilHealed(_since: Millis, within: Millis): Promise<boolean> {
     return this.until(() => this.#areStandIns || this.map.hasArrived(), within);

@@ -1,4 +1,4 @@
-/** Part D: what clients do with several keys at a time. */
+/** Part D: helpers for running and observing transactions. */
 import {
   hasWritten,
   type DatagramFilter,
@@ -17,7 +17,7 @@ import {
 import { waitForAnswer } from './change-maps.ts';
 import type { ShardStory, TransactOptions } from './shard-story.ts';
 
-/** Reads several keys as they are at one moment. */
+/** Reads several keys atomically. */
 export const readKeys = (
   story: ShardStory,
   client: NodeId,
@@ -30,7 +30,7 @@ export const readKeys = (
     options,
   );
 
-/** Replaces what the keys are expected to hold, all at once: a transfer, or a swap. */
+/** Atomically writes a fresh value to each key, if they all hold their expected values. */
 export function replaceKeys(
   story: ShardStory,
   client: NodeId,
@@ -45,7 +45,7 @@ export function replaceKeys(
   return story.transact(client, operations, options);
 }
 
-/** Reads some keys, and replaces what it has found. */
+/** Reads the keys in one transaction, and replaces the values that it read in a second. */
 export async function transfer(
   story: ShardStory,
   client: NodeId,
@@ -56,7 +56,7 @@ export async function transfer(
   if (read.status === 'ok') await replaceKeys(story, client, keys, read.answers, options);
 }
 
-/** Together, c1 replaces a and c2 replaces b. Each reads the other key, or replaces both. */
+/** Has c1 write a and read b while c2 writes b and reads a. With `both`, each writes both keys. */
 export async function crossTransactions(story: ShardStory, both: boolean): Promise<void> {
   const change = async (client: NodeId, key: Key, other: Key): Promise<void> => {
     if (both) return transfer(story, client, [key, other]);
@@ -71,22 +71,22 @@ export async function crossTransactions(story: ShardStory, both: boolean): Promi
 
 type TransactionTraffic = {
   readonly keys: readonly Key[];
-  /** The mean pause between two transactions of a client. */
+  /** The mean delay between a clerk's read-then-write rounds. */
   readonly gap: Millis;
   readonly until: Millis;
-  /** How long each may take. */
+  /** The deadline for each call or transaction. */
   readonly within?: Millis;
-  /** All clients, unless you name some. */
+  /** Defaults to all clients. */
   readonly clients?: readonly NodeId[];
-  /** Each client uses so many of its clerks at the same time. */
+  /** How many clerks each client uses concurrently. */
   readonly clerks?: number;
-  /** Some keys get an empty text, once: each value of a key must still be another one. */
+  /** Whether to write empty strings, at most once per key so that its values stay unique. */
   readonly writesEmpty?: boolean;
 };
 
 /**
- * Until then, each client reads some keys, and then replaces what it has found. In between, clients
- * also use single keys.
+ * Has each client repeatedly read random keys and replace their values, until `traffic.until`. Some
+ * single-key calls are mixed in.
  */
 export async function runTransactions(
   story: ShardStory,
@@ -101,7 +101,7 @@ export async function runTransactions(
     const some = dice.shuffled(keys).slice(0, dice.integer(2, keys.length));
     const read = await readKeys(story, client, some, options);
     if (read.status !== 'ok' || dice.chance(0.2)) return;
-    // It writes the first key, and others perhaps: what it only reads matters, too.
+    // Always write the first key. Some others are only read, since reads must be isolated too.
     const operations = some.map((key, i): TransactionOperation =>
       i > 0 && dice.chance(0.3)
         ? { op: 'get', key }
@@ -128,7 +128,7 @@ export async function runTransactions(
   );
 }
 
-/** Looks at each transaction that was answered and has written several keys. */
+/** Observes each transaction that returns after successfully writing several keys. */
 export function onWritten(story: ShardStory, look: (client: NodeId) => void): void {
   const called = new Map<number, readonly TransactionOperation[]>();
   story.on('invoke', ({ method, call, args }) => {
@@ -149,13 +149,13 @@ const isPrepareReply = (message: Plain, status: string): boolean => {
   return kind === 'rpc-reply' && method === 'PrepareTransaction' && reply?.status === status;
 };
 
-/** Whether a group refuses to lock a key, because somebody else has locked it. */
+/** Whether a message rejects a prepare because a different transaction holds a lock. */
 export const isLockedReply = (message: Plain): boolean => isPrepareReply(message, 'locked');
 
-/** Whether a group says that it has locked keys. */
+/** Whether a message confirms that a prepare has locked its keys. */
 export const isPreparedReply = (message: Plain): boolean => isPrepareReply(message, 'prepared');
 
-/** Looks at each server that has locked keys for a client, when it says so. */
+/** Observes each reply in which a server confirms that it has locked keys for `client`. */
 export function onPrepared(
   story: ShardStory,
   client: NodeId,
@@ -166,7 +166,7 @@ export function onPrepared(
   });
 }
 
-/** Matches what a client asks the directory when it decides a transaction, or the answers. */
+/** Matches a client's directory requests for transaction decisions, or the replies to them. */
 export const matchDecisions = (client: NodeId, what: 'asked' | 'answered'): DatagramFilter =>
   matchCalls(client, what, ({ key }) => key.startsWith(decisionKey('')));
 

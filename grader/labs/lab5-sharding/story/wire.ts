@@ -1,10 +1,10 @@
-/** The steps of a move, as a storyteller reads them. */
+/** Parsers and filters for migration messages. */
 import type { DatagramFilter, Plain, RpcMessage } from '#harness';
 import type { MoveArgs, ShardState } from '../../../../labs/lab5-sharding/types.ts';
 import { matchMessages, type MessageFilter } from '../../../kit/match-messages.ts';
 import { isFields } from '../../../kit/values.ts';
 
-/** In the order in which they are taken. */
+/** The steps of a migration, in order. */
 export const STEPS = ['FreezeShard', 'InstallShard', 'DeleteShard'] as const;
 export type StepMethod = (typeof STEPS)[number];
 
@@ -23,7 +23,7 @@ export type StepReply = {
   readonly reply: { readonly status: string; readonly state?: ShardState | null };
 };
 
-/** A request to take a step. Its other fields are as its sender wrote them. */
+/** Parses a migration request. Only `shard` and `num` are validated. */
 export function parseStep(message: Plain): StepRequest | undefined {
   const one = message as RpcMessage | null;
   if (one?.kind !== 'rpc' || !isStep(one.method) || !isFields(one.args)) return undefined;
@@ -38,7 +38,7 @@ export function parseStepReply(message: Plain): StepReply | undefined {
   return isReply ? (one as unknown as StepReply) : undefined;
 }
 
-/** Matches requests to take a step; with `where`, those whose arguments are such. */
+/** Matches the requests for one migration step. `where` filters them by their arguments. */
 export const matchSteps = (
   method: StepMethod,
   which: MessageFilter<MoveArgs> = {},

@@ -1,15 +1,10 @@
-/**
- * Since when nothing has disturbed the cluster, and who has led it since: a majority of the servers
- * is up, and all is quiet.
- */
+/** Tracks how long the cluster has had a majority up and no faults, and which server leads it. */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { isFromLeader, messageTerm } from '#kit/lab3';
 import { QuietPeriodTracker } from '../../../../kit/quiet-period.ts';
 import type { RunFacts } from './run-facts.ts';
 
-/**
- * A server that has sent messages as a leader, and has not been disturbed since the first of them.
- */
+/** A server that has sent messages as leader, with no fault since the first of them. */
 export type Leader = {
   readonly node: NodeId;
   readonly term: number;
@@ -46,7 +41,7 @@ export class ClusterQuiet extends QuietPeriodTracker {
     if (event.type === 'send') this.#observeTerm(event);
   }
 
-  /** A leader that was disturbed may have stepped down, also without a newer term. */
+  /** After a fault, the leader may have stepped down even if there is no newer term. */
   protected override disturb(at: Millis): void {
     super.disturb(at);
     this.#leader = undefined;
@@ -62,7 +57,7 @@ export class ClusterQuiet extends QuietPeriodTracker {
     if (leads && this.#leader?.node !== node) this.#leader = { node, term, since: at, event };
   }
 
-  /** The leader of the newest term, as the network shows it. */
+  /** The leader of the latest term, judging by the messages sent. */
   get leader(): Leader | undefined {
     return this.#leader;
   }

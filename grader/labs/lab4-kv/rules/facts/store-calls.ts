@@ -1,11 +1,11 @@
-/** Calls and requests of clients, as the rules remember them. */
+/** The rules' records of client calls and requests. */
 import type { EventOf, Millis, NodeId } from '#harness';
 import type { ClientRequestArgs, Operation, Value } from '../../../../../labs/lab4-kv/types.ts';
 import { formatOperation, formatValue } from '../../story/labels.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import { cite, formatMs } from '../../../../kit/values.ts';
 
-/** The same text for equal operations, whatever fields a program adds to them. */
+/** Returns a string that identifies an operation, ignoring any fields that the program added. */
 export function identifyOperation(operation: Operation): string {
   const { op, key } = operation;
   if (operation.op === 'get') return JSON.stringify([op, key]);
@@ -13,7 +13,7 @@ export function identifyOperation(operation: Operation): string {
   return JSON.stringify([op, key, operation.value, ...expected]);
 }
 
-/** Whether an operation that found `answer` has put another value in its place. */
+/** Whether an operation changed its key, given that the key held `answer` before. */
 export function isChange(operation: Operation, answer: Value): boolean {
   if (operation.op === 'get') return false;
   if (operation.op === 'append') return answer === null || operation.value !== '';
@@ -21,36 +21,36 @@ export function isChange(operation: Operation, answer: Value): boolean {
   return operation.value !== answer;
 }
 
-/** An operation that a story asked for, through a clerk or with a single request. */
+/** An operation that a scenario started, either through a clerk or as a single request (`ask`). */
 export type StoreCall = {
   readonly client: NodeId;
   readonly life: number;
   readonly operation: Operation;
   readonly at: Millis;
   readonly within: Millis;
-  /** The clerk of a call, by its number on the client; undefined for a single request. */
+  /** The clerk's index on its client, or undefined for a single request. */
   readonly clerk: number | undefined;
   /**
-   * The clerk was called again before this call had ended. No story does that, but a run that was
-   * shortened may. The servers have forgotten this call then, so it may never be answered.
+   * Whether the clerk was called again before this call ended, which happens only in shrunk runs.
+   * The servers remember only a clerk's latest call, so this one may never be answered.
    */
   isInterrupted: boolean;
-  /** The server that a single request went to; undefined for a call of a clerk. */
+  /** The server that a single request was sent to, or undefined for a clerk's call. */
   readonly askedServer: NodeId | undefined;
-  /** D3: the answer may be old. */
+  /** Whether this is a session read (step D3), which may return stale data. */
   readonly isSessionRead: boolean;
-  /** Its place in the order of events: two that have one time have an order too. */
+  /** The position of the call's start in the trace. It orders events with equal timestamps. */
   readonly order: number;
-  /** Infinity while it is open, and if nobody knows whether it took effect. */
+  /** The position of its return, or Infinity if the call is pending or didn't return `ok`. */
   endOrder: number;
   endedAt: Millis | undefined;
   status: string | undefined;
   answer: Value | undefined;
-  /** The event that answered it, or else the one that began it. */
+  /** The return event if the call succeeded, and otherwise the invoke event. */
   event?: EventOf<'invoke' | 'return'>;
   readonly invoked: EventOf<'invoke'>;
   returned?: EventOf<'return'>;
-  /** The client's own time when it began: see `awakeTime`. */
+  /** The client's `awakeTime` when the call began. */
   readonly awakeBefore: Millis;
 };
 

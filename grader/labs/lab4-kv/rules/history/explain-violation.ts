@@ -1,6 +1,4 @@
-/**
- * What went wrong in a history that no order explains. Every sentence here is true of the calls.
- */
+/** Explains why a history isn't linearizable, claiming only what its calls prove. */
 import type { Value } from '../../../../../labs/lab4-kv/types.ts';
 import { formatValue } from '../../story/labels.ts';
 import { formatMs } from '../../../../kit/values.ts';
@@ -15,7 +13,7 @@ export const HISTORY_RULES = [
   'linearizable',
 ] as const;
 
-/** An explained violation: the calls prove it. */
+/** A description of a violation, with the calls that prove it. */
 export type Explanation = {
   readonly rule: (typeof HISTORY_RULES)[number];
   readonly text: string;
@@ -23,7 +21,7 @@ export type Explanation = {
 };
 type History = readonly StoreCall[];
 
-/** The first explanation that fits, from the most telling one to the general one. */
+/** Returns the most specific explanation that applies. */
 export function explainViolation(
   call: StoreCall,
   history: History,
@@ -43,11 +41,11 @@ export function explainViolation(
   );
 }
 
-/** The text that a call writes; undefined for a read, and if it writes nothing that can be seen. */
+/** The string that a call writes, or undefined for a read or a write of null or ''. */
 const writtenText = ({ operation }: StoreCall): string | undefined =>
   operation.op === 'get' ? undefined : operation.value || undefined;
 
-/** The text of a call, if no other call wrote it: where it stands, this call has taken effect. */
+/** The string that a call writes, if it is unique. Reading it proves that the call took effect. */
 function signatureOf(call: StoreCall, history: History): string | undefined {
   const text = writtenText(call);
   if (text === undefined) return undefined;
@@ -92,7 +90,7 @@ function findSecondExecution(call: StoreCall, history: History): Explanation | u
   };
 }
 
-/** A call that found this append behind another value than the one that it was told of. */
+/** Finds a call that saw this append follow a different value than the append itself returned. */
 const findOtherPlace = (call: StoreCall, own: string, history: History): StoreCall | undefined =>
   call.operation.op === 'append'
     ? history.find(
@@ -100,7 +98,7 @@ const findOtherPlace = (call: StoreCall, own: string, history: History): StoreCa
       )
     : undefined;
 
-/** An append that a put has replaced is back, behind another value than at first. */
+/** Detects an append that a put overwrote, but that later reappeared after a different value. */
 function findReturnedAppend(call: StoreCall, history: History): Explanation | undefined {
   const { answer = null, client } = call;
   for (const append of history) {
@@ -125,7 +123,7 @@ function findReturnedAppend(call: StoreCall, history: History): Explanation | un
   return undefined;
 }
 
-/** Whether a call is known to have replaced what it found. */
+/** Whether a call is known to have changed its key's value. */
 const hasReplaced = ({ operation, answer }: StoreCall): boolean =>
   answer !== undefined && isChange(operation, answer);
 
@@ -156,13 +154,13 @@ function findStaleAnswer(call: StoreCall, history: History): Explanation | undef
   };
 }
 
-/** Whether a key may have held a value at two times, because two calls may have left it there. */
+/** Whether the key could have held this value more than once, counting its initial null. */
 function mayHaveReturned(value: Value, history: History): boolean {
   const origins = history.filter((one) => mayLeave(one, value)).length;
   return origins > (value === null ? 0 : 1);
 }
 
-/** Whether a call may have put this value there, as far as its answer is known. */
+/** Whether a call could have left `value` in its key, given its result if that is known. */
 export function mayLeave(
   { operation, answer }: Pick<StoreCall, 'operation'> & Partial<Pick<StoreCall, 'answer'>>,
   value: Value,
@@ -174,7 +172,7 @@ export function mayLeave(
   return value?.endsWith(operation.value) ?? false;
 }
 
-/** What was appended behind a write is there, and the write is not. */
+/** Detects a value that contains an append but lacks part of what it was appended to. */
 function findLostWrite(call: StoreCall, history: History): Explanation | undefined {
   const { answer = null, client } = call;
   if (answer === null) return undefined;

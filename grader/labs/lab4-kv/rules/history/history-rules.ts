@@ -1,7 +1,6 @@
 /**
- * Linearizability: at each answer, is there still an order that explains all answers about its key?
- * Only if there is none, a rule is looked for that says what went wrong. So the names of the rules
- * refuse no correct program.
+ * Checks that a key's history is still linearizable whenever a call on it succeeds. The specific
+ * rules only explain a violation after it has been found, so they can't reject a correct program.
  */
 import type { Key } from '../../../../../labs/lab4-kv/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
@@ -32,8 +31,8 @@ function watch({ report }: Context): RunWatcher {
       histories.set(key, history);
     },
     /**
-     * What was refused stays in the history, as what may take effect: the network may have copied
-     * the request, and a server may have executed the other copy.
+     * A rejected request stays in the history with an unknown outcome: the network may have
+     * duplicated it, and a server may have executed the duplicate.
      */
     onCallEnded(call) {
       if (call.status !== 'ok' || call.isSessionRead) return;
@@ -55,7 +54,7 @@ function watch({ report }: Context): RunWatcher {
   };
 }
 
-/** A clerk that repeats a call in a new session has the write executed twice. */
+/** Cites a session-expired reply during a call: retrying in a new session can repeat the write. */
 const proveExpiry =
   (expiries: readonly ReplyEvent[]) =>
   (call: StoreCall): Evidence[] => {

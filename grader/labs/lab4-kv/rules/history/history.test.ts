@@ -12,9 +12,9 @@ import {
   UNKNOWN,
 } from '../hand-written-run.ts';
 
-/** Only what clients are told counts here: no messages, and no log. */
+/** A trace with only calls and their results, and no messages or log entries. */
 class History extends HandWrittenKvRun {
-  /** One single request after the other; each has found something. */
+  /** Emits a sequence of successful requests that don't overlap. */
   tell(...answers: readonly (readonly [client: string, operation: Operation, found: Value])[]) {
     for (const [client, operation, found] of answers)
       this.wait(1).end(this.ask(client, 'n1', operation), ok(found));
@@ -27,26 +27,26 @@ class History extends HandWrittenKvRun {
 }
 
 describe('exactly-once', () => {
-  test('a client that finds its own write there is told so', () => {
+  test('reports an append that returns its own value', () => {
     const run = new History().tell(['c1', put('v1.'), null], ['c2', append('v2.'), 'v1.v2.']);
     expect(run.brokenRules).toEqual(['exactly-once']);
     expect(run.violations[0]).toMatchObject({ node: 'c2' });
     expect(run.explanation).toContain('found v1.v2, which already contains its own value');
   });
 
-  test('a text that stands twice in a value was written once', () => {
+  test('reports a string that was written once but appears twice', () => {
     const run = new History().tell(['c1', append('v1.'), null], ['c2', get(), 'v1.v1.']);
     expect(run.explanation).toBe('c2 found v1.v1, which contains v1 twice. c1 wrote it only once.');
   });
 
-  test('an append that is back after a put is named', () => {
+  test('reports an append that reappears after a put', () => {
     const run = new History().tell(['c1', append('v1.'), null], ['c1', put('v2.'), 'v1.']);
     run.tell(['c2', get(), 'v2.v1.']);
     expect(run.brokenRules).toEqual(['exactly-once']);
     expect(run.explanation).toContain('c1 appended v1 only once, and a put then overwrote it');
   });
 
-  test('an append that stands behind another value than its client was told is reported', () => {
+  test('reports an append that follows a different value than it returned', () => {
     const run = new History();
     const asked = run.ask('c1', 'n1', append('v1.'));
     run.tell(['c2', put('v2.'), 'v1.'], ['c2', put('v3.'), 'v2.']);
@@ -55,7 +55,7 @@ describe('exactly-once', () => {
     expect(run.explanation).toContain('may have taken effect twice');
   });
 
-  test('a clerk that repeats a call after session-expired sees this reply in the proof', () => {
+  test('cites the session-expired reply after which a clerk retried its call', () => {
     const run = new History();
     const call = run.call('c1', append('v1.'));
     run.exchange(run.request('c1', 'n1', append('v1.'), '1 1'), EXPIRED);
@@ -66,7 +66,7 @@ describe('exactly-once', () => {
     expect(texts).toContain('receives session-expired for append x v1');
   });
 
-  test('a text that two calls wrote may stand there twice', () => {
+  test('allows a string to appear twice if two calls wrote it', () => {
     const run = new History().tell(['c1', append('v1.'), null], ['c2', append('v1.'), 'v1.']);
     expect(run.tell(['c1', get(), 'v1.v1.']).brokenRules).toEqual([]);
     expect(run.tell(['c1', get(), 'v1.v1.v1.']).brokenRules).not.toContain('exactly-once');
@@ -74,7 +74,7 @@ describe('exactly-once', () => {
 });
 
 describe('fresh-answers', () => {
-  test('an old value is reported, also if the read began in the instant of the last answer', () => {
+  test('reports a stale read, even if it began just as the write returned', () => {
     const run = new History().tell(['c1', put('v1.'), null], ['c2', put('v2.'), 'v1.']);
     run.end(run.ask('c1', 'n1', get()), ok('v1.'));
     expect(run.brokenRules).toEqual(['fresh-answers']);
@@ -87,7 +87,7 @@ describe('fresh-answers', () => {
     expect(run.brokenRules).toEqual(['fresh-answers']);
   });
 
-  test('a read that began before the answer may find the old value, or the new one', () => {
+  test('a read that overlaps a write may return the old value or the new one', () => {
     for (const found of [null, 'v1.']) {
       const run = new History();
       const read = run.ask('c2', 'n1', get());
@@ -96,7 +96,7 @@ describe('fresh-answers', () => {
     }
   });
 
-  test('nothing may come back, and so may an empty text', () => {
+  test('a key may hold null or the empty string more than once', () => {
     const run = new History().tell(
       ['c1', put('v1.'), null],
       ['c1', put(null), 'v1.'],
@@ -110,7 +110,7 @@ describe('fresh-answers', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('D3: a read in a session may be old', () => {
+  test('a session read may be stale', () => {
     const run = new History().tell(['c1', put('v1.'), null]);
     const call = run.call('c2', get(), { read: 'session' });
     run.exchange(run.request('c2', 'n3', get(), 'a 1'), ok(null)).end(call, ok(null));
@@ -131,7 +131,7 @@ describe('no-lost-update', () => {
 });
 
 describe('keeps-writes and nothing-invented', () => {
-  test('a write that is gone from under a later one is reported', () => {
+  test('reports a value that contains an append but not the one before it', () => {
     const run = new History().tell(['c1', append('v1.'), null], ['c2', append('v2.'), 'v1.']);
     expect(run.tell(['c1', get(), 'v2.']).brokenRules).toEqual(['keeps-writes']);
     expect(run.explanation).toBe(
@@ -146,8 +146,8 @@ describe('keeps-writes and nothing-invented', () => {
   });
 });
 
-describe('outcomes that nobody knows', () => {
-  test('such a write may take effect later, after others of its client, or never', () => {
+describe('writes with an unknown outcome', () => {
+  test('they may take effect after later writes by the same client, or never', () => {
     for (const outcome of [UNKNOWN, null, REFUSED]) {
       const run = new History().tell(['c1', put('v1.'), null]);
       run.end(run.ask('c1', 'n1', append('v2.')), outcome).tell(['c1', append('v3.'), 'v1.']);
@@ -156,14 +156,14 @@ describe('outcomes that nobody knows', () => {
     }
   });
 
-  test('and so may the write of a client that has crashed', () => {
+  test('a write may take effect after its client has crashed', () => {
     const run = new History();
     run.call('c1', put('v1.'));
     run.crash('c1').start('c1').tell(['c1', get(), null], ['c1', get(), 'v1.']);
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('but it takes effect once', () => {
+  test('they take effect at most once', () => {
     const run = new History();
     run.end(run.ask('c1', 'n1', put('v1.')), UNKNOWN);
     run.tell(['c2', put('v2.'), 'v1.'], ['c2', get(), 'v1.']);

@@ -9,7 +9,7 @@ import type { StoreCall } from '../facts/store-calls.ts';
 
 type Moment = { readonly call: StoreCall; readonly at: number; readonly isEnd: boolean };
 
-/** When each call begins and ends. What happens at one place overlaps, so calls come first. */
+/** Sorts the calls' starts and ends by time. Starts win ties, because such calls overlap. */
 function listMoments(history: readonly StoreOperation[]): Moment[] {
   const moments = history.flatMap(({ client, operation, call: at, return: end }) => {
     const call = { client, operation, order: 0, endOrder: Infinity } as StoreCall;
@@ -21,7 +21,7 @@ function listMoments(history: readonly StoreOperation[]): Moment[] {
   return moments.toSorted((a, b) => (a.at === b.at ? +a.isEnd - +b.isEnd : a.at < b.at ? -1 : 1));
 }
 
-/** At which answer a violation shows: to a key's history, and to a checker that is asked anew. */
+/** Returns where `KeyHistory` and a full check each first find a violation, or -1 for none. */
 function findViolations(history: readonly StoreOperation[]): [number, number] {
   const key = new KeyHistory();
   const answers = new Map(history.map((one) => [one.operation, one.answer]));
@@ -41,7 +41,7 @@ function findViolations(history: readonly StoreOperation[]): [number, number] {
   return found;
 }
 
-test('a violation shows at the same answer as if the whole history were checked each time', () => {
+test('the incremental check finds a violation at the same call as a full check', () => {
   const draw = createRandom('answers', 'key history');
   let violations = 0;
   for (let run = 0; run < 2000; run++) {

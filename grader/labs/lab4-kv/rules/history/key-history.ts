@@ -3,7 +3,7 @@ import type { Value } from '../../../../../labs/lab4-kv/types.ts';
 import { valueAfter } from '../../story/wire.ts';
 import type { StoreCall } from '../facts/store-calls.ts';
 
-/** Calls about one key in an order that explains all answers, and what the key holds after them. */
+/** A linearization of the calls on one key, and the key's value at its end. */
 class CallOrder {
   readonly #found = new Map<StoreCall, Value>();
   #value: Value = null;
@@ -18,8 +18,9 @@ class CallOrder {
   }
 
   /**
-   * Whether the order explains one more answer. A call that ends now can come last, as no other
-   * began later. If the order has needed its write before, it has its place already.
+   * Whether the order is consistent with a call that has just returned, appending the call if
+   * needed. It can always go last, because no call has started since it ended. It may already be in
+   * the order, if another call saw its write.
    */
   explains(call: StoreCall): boolean {
     if (!this.#found.has(call) && call.answer === this.#value) this.#append(call);
@@ -27,15 +28,14 @@ class CallOrder {
   }
 }
 
-/** The history of one key, which grows call by call. */
+/** Checks one key's history for linearizability, incrementally. */
 export class KeyHistory {
   readonly calls: StoreCall[] = [];
   #order: CallOrder | undefined = new CallOrder([]);
 
   /**
-   * Checks the answer of a call. Most answers fit behind the order that explains those before, and
-   * only if one does not, the checker looks for another order. If that takes too long, the next
-   * answer may decide it.
+   * Checks a call's result. Most calls simply extend the current linearization, and the full
+   * checker runs only for those that don't. If the checker gives up, the next call tries again.
    */
   findViolation(call: StoreCall): Extract<Verdict, { status: 'no' }> | undefined {
     if (this.#order?.explains(call)) return undefined;

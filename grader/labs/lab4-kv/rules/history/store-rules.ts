@@ -1,4 +1,4 @@
-/** A1: the store alone, compared with a plain map. */
+/** Step A1: checks a standalone store against a plain map. */
 import type { EventOf, NodeId, Plain } from '#harness';
 import type { Operation, Value } from '../../../../../labs/lab4-kv/types.ts';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
@@ -22,7 +22,7 @@ export const storeMonitor: MonitorFactory = {
     const open = new Map<number, Operation>();
     return {
       observe(event) {
-        // Each life begins with an empty store.
+        // The store is empty after each restart.
         if (event.type === 'start') models.set(event.node, { data: new Map(), last: new Map() });
         if (event.type === 'invoke' && event.method === 'execute')
           open.set(event.call, event.args[0] as Operation);
@@ -57,6 +57,6 @@ function checkAnswer(
   ]);
 }
 
-/** A store may return anything. */
+/** The student's store may return a value of any type. */
 const formatAnswer = (value: Plain): string =>
   typeof value === 'string' || value === null ? formatValue(value) : toText(value);

@@ -1,4 +1,4 @@
-/** That a request is answered with what its own entry has found, and not with what another has. */
+/** Checks that each request gets the result of its own log entry. */
 import type { Key, Value } from '../../../../../labs/lab4-kv/types.ts';
 import { formatOperation, formatValue } from '../../story/labels.ts';
 import { valueAfter } from '../../story/wire.ts';
@@ -26,14 +26,14 @@ export const answerRules = {
 type Found = { readonly entry: AppliedEntry; readonly value: Value };
 
 /**
- * Executes the log as a plain map, as long as everybody has to do the same: without sessions, with
- * one operation in a command, and each of them once.
+ * Replays the log on a plain map. This works for a key only as long as all correct programs would
+ * agree: its writes have no session, aren't batched, and each appear in the log once.
  */
 class AnswerRule extends Rules<Context> {
   readonly #data = new Map<Key, Value>();
-  /** Keys whose value depends on how a program is built. */
+  /** Keys whose value depends on the program's design. */
   readonly #unclear = new Set<Key>();
-  /** By write: what its entry has found; undefined if there are several entries. */
+  /** The expected result of each write, or undefined if its key's value is ambiguous. */
   readonly #found = new Map<string, Found | undefined>();
 
   recordEntry(entry: AppliedEntry): void {

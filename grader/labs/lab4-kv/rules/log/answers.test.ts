@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../../../labs/lab4-kv/types.ts';
 import { append, HandWrittenKvRun, ok, put, toSession } from '../hand-written-run.ts';
 
-/** v1 stands in x, and c2 asks n1 to append v2: both entries have come out of the log. */
+/** Puts v1 in x, then has c2 ask n1 to append v2. Both entries are applied. */
 function appended(second: object = { operation: append('v2.') }) {
   const run = new HandWrittenKvRun().completeAsk('c1', put('v1.'), null);
   run.ask('c2', 'n1', append('v2.'));
@@ -23,7 +23,7 @@ describe('answers-for-its-entry', () => {
     );
   });
 
-  test('the result of its own entry is right', () => {
+  test("accepts the result of the request's own entry", () => {
     const { run, came } = appended();
     run.reply(came, ok('v1.'));
     expect(run.brokenRules).toEqual([]);
@@ -42,7 +42,7 @@ describe('answers-for-its-entry', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a request of a session may be a copy, which changes nothing', () => {
+  test('a request with a session may be a duplicate that has no effect', () => {
     const run = new HandWrittenKvRun().completeAsk('c1', put('v1.'), null);
     run.apply({ operation: put('v3.'), session: toSession('a 1') });
     run.ask('c2', 'n1', append('v2.'));

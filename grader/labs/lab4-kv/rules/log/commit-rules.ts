@@ -1,4 +1,4 @@
-/** What a server may say of the log, and that all servers make the same of it. */
+/** Checks that servers' replies are consistent with the log, and that the replicas agree. */
 import {
   canonical,
   type EventOf,
@@ -55,24 +55,24 @@ export const commitRules = {
 
 type RestoredCopy = Copy & { readonly restore: EventOf<'probe'> | undefined };
 
-/** What has become of all requests with one operation. */
+/** What has happened to the requests that carry the same operation. */
 type Fate = {
-  /** How often a server has received it, and has not refused it. */
+  /** The number of deliveries to servers, minus the `not-leader` replies. */
   pending: number;
   readonly refusals: ReplyEvent[];
-  /** When servers have passed it on. */
+  /** The messages in which servers forwarded the request. */
   readonly forwards: EventOf<'send'>[];
   entry: AppliedEntry | undefined;
 };
 
 class CommitRules extends RulesWithFacts<Context, RunFacts> {
   readonly #fates = new Map<string, Fate>();
-  /** What came out of the log last, by server. */
+  /** The last entry that each server applied. */
   readonly #lastApplied = new Map<NodeId, TraceEvent & { readonly type: 'probe' }>();
   readonly #proposals: EventOf<'probe'>[] = [];
-  /** By server: the last snapshot that it has restored. */
+  /** The last snapshot that each server restored. */
   readonly #restores = new Map<NodeId, EventOf<'probe'>>();
-  /** By key, and by how far the log was applied. */
+  /** The first value seen for each pair of key and applied index. */
   readonly #copies = new Map<string, RestoredCopy>();
 
   #fateOf(operation: Operation): Fate {
@@ -100,8 +100,9 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   /**
-   * A follower may pass a request on. If the network copies that message, a leader may execute one
-   * copy and refuse the other, and the follower cannot know better than the refusal.
+   * A follower may forward a request. If the network duplicates that message, the leader may
+   * execute one copy and reject the other, and the follower isn't at fault for relaying the
+   * rejection.
    */
   observeForwarding(event: TraceEvent): void {
     if (event.type === 'send' && this.facts.servers.includes(event.node)) {
@@ -126,7 +127,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     this.#restores.set(event.node, event);
   }
 
-  /** The entry that a server applied right before its reply, perhaps taking it for the request. */
+  /** Cites the entry applied just before a reply, which may have been mistaken for the request. */
   #proveApplied(server: NodeId, at: Millis): Evidence[] {
     const applied = this.#lastApplied.get(server);
     if (applied?.at !== at) return [];
@@ -166,7 +167,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 
-  /** How a server that refused the request has brought it to its entry. */
+  /** Finds where a server that rejected the request also proposed or forwarded it. */
   #findCause(operation: Operation, { index }: AppliedEntry, fate: Fate): Evidence | undefined {
     const name = formatOperation(operation);
     const hasRefused = ({ node }: { readonly node: NodeId }): boolean =>
@@ -179,11 +180,11 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     return forward && cite(forward, `forwards ${name} to ${forward.to}`);
   }
 
-  /** A read that is executed in vain changes nothing. */
+  /** Reads are exempt, because executing a rejected read is harmless. */
   #checkRefusal(operation: Operation, fate: Fate): void {
     const { pending, refusals, entry } = fate;
     if (refusals.length === 0 || !entry || pending > 0 || operation.op === 'get') return;
-    // Servers that never took the request were right to refuse it, even if they did so last.
+    // Blame the server that proposed or forwarded the request. The others were right to reject it.
     const cause = this.#findCause(operation, entry, fate);
     const own = refusals.filter(({ request }) => !cause || request.server === cause.node);
     const refusal = own.find(({ at }) => cause && at >= cause.at) ?? own.at(-1);

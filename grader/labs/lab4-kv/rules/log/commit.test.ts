@@ -11,7 +11,7 @@ import {
   UNKNOWN,
 } from '../hand-written-run.ts';
 
-/** c1 asks n1 for a write; n1 has received it. */
+/** Starts a run in which n1 has received a request from c1. */
 function asked(operation = put('v1.')) {
   const run = new HandWrittenKvRun();
   const call = run.ask('c1', 'n1', operation);
@@ -30,7 +30,7 @@ describe('answers-after-commit', () => {
     );
   });
 
-  test('an entry with another operation does not count', () => {
+  test('an entry with a different operation does not count', () => {
     const { run, came } = asked();
     run.apply({ operation: put('v2.') }).reply(came, ok(null));
     expect(run.brokenRules).toEqual(['answers-after-commit']);
@@ -47,7 +47,7 @@ describe('answers-after-commit', () => {
     ]);
   });
 
-  test('an entry may hold a batch, in a wrapper, with fields of its own', () => {
+  test('an entry may hold a wrapped batch with extra fields', () => {
     const { run, came, operation } = asked();
     const other = run.deliver(run.request('c2', 'n1', append('v2.'), 'a 1'));
     run.apply({
@@ -59,7 +59,7 @@ describe('answers-after-commit', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a follower may pass on the answer of a leader, before it has applied the entry', () => {
+  test("a follower may relay the leader's reply before applying the entry", () => {
     const { run, operation } = asked();
     const came = run.deliver(run.request('c1', 'n2', operation));
     run.exchange(run.request('n2', 'n1', operation), ok(null));
@@ -86,7 +86,7 @@ describe('answers-after-commit', () => {
 });
 
 describe('refusal-is-final', () => {
-  test('a refused write that is executed later is reported', () => {
+  test('reports a rejected write that is executed later', () => {
     const { run, came, operation } = asked();
     run.reply(came, REFUSED);
     run.wait(30).apply({ operation }, ['n2']);
@@ -96,7 +96,7 @@ describe('refusal-is-final', () => {
     expect(run.violations[0]?.proof.map(({ node }) => node)).toEqual(['n1', 'n2']);
   });
 
-  test('and so is one that was executed before it was refused', () => {
+  test('reports a write that is rejected after it was executed', () => {
     const { run, came, operation } = asked();
     run.apply({ operation }, ['n2']).wait(5).reply(came, REFUSED);
     expect(run.brokenRules).toEqual(['refusal-is-final']);
@@ -119,7 +119,7 @@ describe('refusal-is-final', () => {
     },
   );
 
-  test('an unknown write may be executed a minute later', () => {
+  test('a write that returned unknown may be executed a minute later', () => {
     const { run, call, came, operation } = asked();
     run.deliver(run.reply(came, UNKNOWN));
     run.end(call, UNKNOWN).completeAsk('c1', put('v2.'), null).wait(60_000).apply({ operation });
@@ -127,7 +127,7 @@ describe('refusal-is-final', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('another server may execute what one has refused', () => {
+  test('one server may execute a request that another has rejected', () => {
     const { run, came, operation } = asked();
     run.reply(came, REFUSED);
     run.deliver(run.request('c1', 'n2', operation));
@@ -135,7 +135,7 @@ describe('refusal-is-final', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('of all servers that are asked at the same time, the leader executes the request', () => {
+  test('a clerk may send a request to all servers at once', () => {
     const run = new HandWrittenKvRun();
     const call = run.call('c1', put('v1.'));
     const sent = ['n1', 'n2', 'n3'].map((to) => run.request('c1', to, put('v1.'), 'a 1'));
@@ -156,7 +156,7 @@ describe('refusal-is-final', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a follower may believe a refusal, though the leader executed another copy', () => {
+  test('a follower may relay a rejection even if the leader executed a duplicate', () => {
     const { run, came, operation } = asked();
     const passedOn = run.request('n1', 'n2', operation);
     run.deliver(passedOn);
@@ -166,7 +166,7 @@ describe('refusal-is-final', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a follower must not refuse what it has passed on, and got no answer to', () => {
+  test('a follower must not reject a forwarded request that is still unanswered', () => {
     const { run, came, operation } = asked();
     run.deliver(run.request('n1', 'n2', operation));
     run.reply(came, REFUSED);
@@ -174,7 +174,7 @@ describe('refusal-is-final', () => {
     expect(run.brokenRules).toEqual(['refusal-is-final']);
   });
 
-  test('a read that was refused may stand in the log', () => {
+  test('a rejected read may appear in the log', () => {
     const { run, came, operation } = asked(get());
     run.reply(came, REFUSED);
     run.apply({ operation });
@@ -183,7 +183,7 @@ describe('refusal-is-final', () => {
 });
 
 describe('replicas-agree', () => {
-  test('two copies that differ after the same entry are reported', () => {
+  test('reports two replicas that differ after the same entry', () => {
     const run = new HandWrittenKvRun().apply({ operation: put('v1.') });
     run.peek('n1', 'v1.').peek('n2', null);
     expect(run.brokenRules).toEqual(['replicas-agree']);
@@ -191,7 +191,7 @@ describe('replicas-agree', () => {
     expect(run.violations[0]?.text).toBe('After entry 1, key x holds v1 on n1, but nothing on n2.');
   });
 
-  test('if a copy comes from a snapshot, the report says so', () => {
+  test('the report mentions that a replica was restored from a snapshot', () => {
     const run = new HandWrittenKvRun().apply({ operation: put('v1.') });
     run.peek('n1', 'v1.').crash('n1').start('n1');
     run.probe('n1', 'restore', { lastIncludedIndex: 1, data: {} }).peek('n1', null);
@@ -201,7 +201,7 @@ describe('replicas-agree', () => {
     );
   });
 
-  test('a copy may lag behind, and a new life begins with nothing', () => {
+  test('a replica may lag behind, and is empty after a restart', () => {
     const run = new HandWrittenKvRun().apply({ operation: put('v1.') });
     run.apply({ operation: put('v2.') }, ['n1']);
     run.peek('n1', 'v2.').peek('n2', 'v1.').crash('n3').start('n3').peek('n3', null);
@@ -209,7 +209,7 @@ describe('replicas-agree', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('what a server returned counts, not what it applied while it was busy', () => {
+  test('ignores entries applied between a peek and its return event', () => {
     const run = new HandWrittenKvRun().apply({ operation: put('v1.') });
     const event = { node: 'n1', life: 1, call: 10_000, method: 'peek' };
     run.emit({ type: 'invoke', ...event, args: ['x'] });

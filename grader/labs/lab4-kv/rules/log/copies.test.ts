@@ -19,12 +19,12 @@ describe('restores-its-state', () => {
     expect(run.violations[0]?.text).toContain('holds v2, the value from entry 2');
   });
 
-  test('an empty text must not become nothing', () => {
+  test('an empty string must not be restored as null', () => {
     expect(restore(write(), 1, null).brokenRules).toEqual(['restores-its-state']);
     expect(restore(write(), 1, '').brokenRules).toEqual([]);
   });
 
-  test('a late copy changes nothing, and a write without a reply may have been refused', () => {
+  test('a late duplicate has no effect, and an unconfirmed write may have none', () => {
     const copied = write().apply({ operation: put(''), session: toSession('a 1') });
     expect(restore(copied, 3, 'v2.').brokenRules).toEqual([]);
     const open = write().apply({ operation: put('v3.'), session: toSession('b 1') });
@@ -54,7 +54,7 @@ test('a clerk may miss session-expired twice, unless it ends the call with that 
   expect([isReported(2), isReported(3), isReported(1, true)]).toEqual([false, true, true]);
 });
 
-test('a reply without an answer breaks wire-format, and can be shown', () => {
+test('a reply without an answer breaks wire-format but can still be formatted', () => {
   const run = new HandWrittenKvRun();
   const reply = { status: 'ok', value: 'v1.' } as unknown as Outcome;
   run.exchange(run.request('c1', 'n1', get()), reply);

@@ -1,4 +1,4 @@
-/** That a restored copy holds what the confirmed writes up to its snapshot have left. */
+/** Checks that a restored replica reflects the confirmed writes up to its snapshot's index. */
 import type { EventOf, NodeId } from '#harness';
 import type { Index } from '#lab3';
 import type { Key, Operation, Value } from '../../../../../labs/lab4-kv/types.ts';
@@ -30,17 +30,17 @@ export const copyRules = {
 type LoggedWrite = {
   readonly index: Index;
   readonly operation: Operation;
-  /** The order within an entry is up to the program, so two writes to one key there say nothing. */
+  /** Whether it's the entry's only write to this key. If not, the program chooses their order. */
   readonly isAlone: boolean;
-  /** What it has left in its key, as soon as a server has told what it found. */
+  /** The key's value after the write, known once a server has replied with the previous value. */
   confirmed?: { readonly value: Value; readonly event: ReplyEvent['event'] };
 };
 
 class CopyRules extends Rules<Context> {
   readonly #writes = new Map<Key, LoggedWrite[]>();
-  /** By request: its first entry. Undefined if equal requests without a session have several. */
+  /** Each request's first entry, or undefined if a request without a session has several. */
   readonly #byRequest = new Map<string, LoggedWrite | undefined>();
-  /** By server: the last snapshot that it has restored, until it applies an entry. */
+  /** The snapshot that each server has just restored. Cleared when it applies an entry. */
   readonly #restored = new Map<
     NodeId,
     { readonly index: Index; readonly event: EventOf<'probe'> }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Index } from '#lab3';
 import { get, HandWrittenKvRun, ok, put, toSession } from '../hand-written-run.ts';
 
-/** Entries of the log, as a disk has them. */
+/** Creates log entries in their on-disk format. */
 const createEntries = (count: number) =>
   Array.from({ length: count }, (_, i) => ({ term: 1, command: { operation: put(`v${i}.`) } }));
 
@@ -12,7 +12,7 @@ class LogRun extends HandWrittenKvRun {
     return this;
   }
 
-  /** A server saves a log of so many entries behind a snapshot. */
+  /** Saves a log with `count` entries after `lastIncludedIndex`. */
   saveLog(server: string, count: number, lastIncludedIndex: Index = 0): this {
     const log = { lastIncludedIndex, lastIncludedTerm: 1, entries: createEntries(count) };
     return this.save(server, { log });
@@ -52,7 +52,7 @@ describe('log-stays-short', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('many entries may stand there if they are no larger than the snapshot', () => {
+  test('the log may be long if it is no larger than the snapshot', () => {
     const run = new LogRun().applyMany(80).saveSnapshot('n1', 0, 'x'.repeat(6000));
     run.saveLog('n1', 80).wait(500);
     expect(run.brokenRules).toEqual([]);
@@ -85,18 +85,18 @@ describe('snapshot-is-small', () => {
       })),
     );
 
-  test('a snapshot with all sessions that there ever were is reported', () => {
+  test('reports a snapshot that contains every session ever opened', () => {
     const run = afterManyClerks().saveSnapshot('n1', 100, createSnapshot(100));
     expect(run.brokenRules).toEqual(['snapshot-is-small']);
     expect(run.violations[0]?.text).toMatch(/^n1 saved a snapshot of \d+ bytes\..* 40 sessions/);
   });
 
-  test('40 sessions fit, whatever the form, with their requests and answers', () => {
+  test('40 sessions fit, even with their requests and replies', () => {
     const run = afterManyClerks().saveSnapshot('n1', 100, createSnapshot(40));
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a value may have grown by appends that nobody knows of', () => {
+  test('allows for values that have grown through unconfirmed appends', () => {
     const run = new LogRun();
     for (let i = 0; i < 100; i++)
       run.call('c2', { op: 'append', key: 'x', value: 'v'.repeat(250) });

@@ -29,7 +29,7 @@ test("a log that Lab 3's rules cannot read breaks wire-format", () => {
   ]);
 });
 
-test('a wrong form that they can read is left to Lab 3', () => {
+test('a malformed but readable log is left for Lab 3 to report', () => {
   const { save, listOwnReports } = watch();
   save({ lastIncludedIndex: 0, lastIncludedTerm: -1, entries: [] });
   expect(listOwnReports()).toEqual([]);

@@ -1,6 +1,7 @@
 /**
- * The safety rules of Lab 3, watched while Lab 4 runs: is the mistake in the store, or in the Raft
- * below it? They see the cluster as Lab 3 does: no clients, and none of their messages.
+ * Checks Lab 3's safety rules during Lab 4 runs, to tell bugs in the store from bugs in the
+ * underlying Raft. Clients and their messages are filtered out, so the cluster looks as it does in
+ * Lab 3.
  */
 import type { NodeId, Plain, TraceEvent } from '#harness';
 import { raftCoreRules } from '#kit/lab3';
@@ -16,7 +17,7 @@ import {
 } from '../../../../kit/monitor.ts';
 import { isKvMessage, isRaftMessage } from '../../story/wire.ts';
 
-/** Rules of form, and those that only Lab 3's own stories can promise. */
+/** Format checks, and rules that rely on how Lab 3's scenarios are set up. */
 const NOT_WATCHED: ReadonlySet<string> = new Set([
   'wire-format',
   'no-throw',
@@ -39,12 +40,12 @@ function citeOriginal(row: Evidence): Evidence {
   return event ? { ...row, event } : row;
 }
 
-/** What a server's given code says of a proposal, as Lab 3's rules know it from their stories. */
+/** Converts a proposal probe into the `propose` call or return that Lab 3's rules expect. */
 function toCall(event: TraceEvent & { readonly type: 'probe' }): TraceEvent | undefined {
   const { node, life, at, name, data } = event;
   if (name !== 'proposing' && name !== 'proposed') return undefined;
   const { command, where = null, n } = data as { command: Plain; where?: Plain; n: number };
-  // No other proposal of this run has this number, and no call of a story is below 0.
+  // Unique per proposal, and negative so that it can't collide with a scenario's call numbers.
   const call = -(n * 1e8 + life * 1e4 + Number.parseInt(node.slice(1), 36));
   const made: TraceEvent =
     name === 'proposing'
@@ -58,14 +59,14 @@ const isOwnMessage = ({ event }: Evidence): boolean =>
   typeof event === 'object' && event.type === 'send' && !isRaftMessage(event.message);
 
 /**
- * Lab 3's rules under other names. The form of Raft's data is Lab 3's business, unless it is so
- * wrong that these rules cannot read it.
+ * Runs Lab 3's monitor, prefixing its rule IDs with `raft/`. Malformed Raft data is left for Lab 3
+ * to report, unless it makes the monitor throw.
  */
 function watchRaft(context: MonitorContext): Monitor {
   let reportForm: (() => void) | undefined;
   const report: ReportViolation = (rule, node, text, rows) => {
     const events = rows.map(citeOriginal);
-    // Servers of this lab may have messages of their own.
+    // Lab 4's servers may also send messages that aren't part of Raft.
     if (rule === 'wire-format' && !events.some(isOwnMessage))
       reportForm = () =>
         context.report(rule, node, `${text} This data comes from your Lab 3 code.`, events);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { EXPIRED, get, HandWrittenKvRun, ok, put, UNKNOWN } from '../hand-written-run.ts';
 
-/** A clerk of c1 has begun a call, which may take a second. */
+/** Starts a run in which c1 has a pending call with a one-second deadline. */
 function called() {
   const run = new HandWrittenKvRun();
   return { run, call: run.call('c1', put('v1.'), { within: 1000 }) };
@@ -9,7 +9,7 @@ function called() {
 const fault = { type: 'fault', id: 'f1', text: '', nodes: ['c1'] } as const;
 
 describe('ends-by-deadline', () => {
-  test('a call that is open after its deadline is reported', () => {
+  test('reports a call that is still pending after its deadline', () => {
     const { run } = called();
     run.wait(1029);
     expect(run.brokenRules).toEqual([]);
@@ -19,7 +19,7 @@ describe('ends-by-deadline', () => {
     expect(run.violations[0]?.text).toContain('pending after 1030 ms. Its deadline was 1000 ms');
   });
 
-  test('a call without an option has ten seconds', () => {
+  test('the default deadline is ten seconds', () => {
     const run = new HandWrittenKvRun();
     run.emit({ ...fault, phase: 'begin' }).call('c1', put('v1.'));
     run.wait(10_200);
@@ -28,13 +28,13 @@ describe('ends-by-deadline', () => {
     expect(run.brokenRules).toEqual(['ends-by-deadline']);
   });
 
-  test('a call may end in the very instant of its deadline', () => {
+  test('a call may end exactly at its deadline', () => {
     const { run, call } = called();
     run.wait(1000).end(call, UNKNOWN).wait(5000);
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a paused client has its time later, and a crashed one never', () => {
+  test('a pause extends the deadline, and a crash cancels it', () => {
     const paused = called();
     paused.run.wait(100).emit({ type: 'pause', node: 'c1' }).wait(4000);
     paused.run.emit({ type: 'resume', node: 'c1' }).wait(5).end(paused.call, UNKNOWN);
@@ -63,7 +63,7 @@ describe('honest-outcome', () => {
     expect(run.violations[0]?.text).toContain('after 900 ms, but its deadline was 1000 ms');
   });
 
-  test('there is no third outcome', () => {
+  test('a call must return ok or unknown', () => {
     const { run, call } = called();
     run.wait(900).end(call, EXPIRED);
     expect(run.brokenRules).toEqual(['honest-outcome']);
@@ -72,7 +72,7 @@ describe('honest-outcome', () => {
     expect(other.run.brokenRules).toEqual(['honest-outcome']);
   });
 
-  test('a fast clock ends a call early, and so does a timer that is a little off', () => {
+  test('a call may end early because of a fast clock or an imprecise timer', () => {
     const fast = called();
     fast.run
       .emit({ ...fault, phase: 'begin', rate: 2 })
@@ -84,7 +84,7 @@ describe('honest-outcome', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a clerk whose session is forgotten may end the call immediately', () => {
+  test('a clerk whose session has expired may end the call immediately', () => {
     const { run, call } = called();
     for (let i = 0; i < 20; i++) run.apply({ register: true });
     run.exchange(run.request('c1', 'n1', put('v1.'), 'a 1'), EXPIRED).end(call, UNKNOWN);

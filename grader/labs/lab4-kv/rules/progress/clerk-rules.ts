@@ -1,4 +1,4 @@
-/** When a clerk ends a call, and with what. */
+/** Checks that a clerk's call ends by its deadline, and doesn't give up early. */
 import type { EventOf, Millis, NodeId } from '#harness';
 import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
@@ -26,9 +26,9 @@ export const clerkRules = {
   },
 };
 
-/** Clocks run a little fast or slow, and a timer wakes a little late. */
+/** Allows for clock drift and for timers that fire slightly late. */
 const tolerance = (within: Millis): Millis => 10 + within * 0.02;
-/** While a client is blocked, its time stands still. */
+/** Time doesn't count while a client is blocked, so its deadline may need to be checked again. */
 const RECHECK_INTERVAL: Millis = 50;
 
 class ClerkRules extends RulesWithFacts<Context, RunFacts> {

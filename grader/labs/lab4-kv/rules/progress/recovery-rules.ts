@@ -1,4 +1,4 @@
-/** Judges the final check: once the faults have ended, `unknown` is no longer an answer. */
+/** Rules for the final check: once the faults have ended, requests and calls must succeed. */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import {
   DEADLINE,
@@ -44,7 +44,7 @@ export const watchRecovery = (context: Context, findOwners: FindOwners): Monitor
 class RecoveryRules implements Monitor {
   readonly #context: Context;
   readonly #findOwners: FindOwners;
-  /** By call number. */
+  /** Keyed by call number. */
   readonly #pending = new Map<number, Attempt>();
   /** The failed reads of each key since its last successful read, and the same for writes. */
   readonly #failedRequests = new Map<string, readonly EndedAttempt[]>();
@@ -142,7 +142,7 @@ class RecoveryRules implements Monitor {
 
   // ---- clerk-recovers ----
 
-  /** A clerk may spend seconds on each isolated server, so its limit needs a whole network. */
+  /** No time limit applies while a server is isolated, since a clerk may spend seconds on it. */
   #findCalmSince(key: Key): Millis | undefined {
     return this.#isolations > 0 ? undefined : this.#findOwners(key)?.since;
   }

@@ -1,4 +1,4 @@
-/** Part D: what a read costs, and who answers it. */
+/** Part D: checks that reads bypass the log, and that every server answers them. */
 import type { EventOf, Millis, Plain, RpcMessage, TraceEvent } from '#harness';
 import type { Index, Proposed, Term } from '#lab3';
 import { formatOperation } from '../../story/labels.ts';
@@ -33,20 +33,20 @@ export const readRules = {
 /** A request that a server has received from a client, and has not answered. */
 type WaitingRequest = {
   readonly event: EventOf<'deliver'>;
-  /** Undefined if it may have to write something. */
+  /** A description of the read, or undefined for a write or a registration. */
   readonly read: string | undefined;
 };
 
-/** So many entries can have another cause: a program may write something from time to time. */
+/** A few entries are tolerated, because a program may occasionally propose for other reasons. */
 const MAX_OTHER_ENTRIES = 2;
 
 /**
- * Counts the entries that a leader adds while nothing but reads is waiting. Those of a leader that
- * has not committed anything in its term do not count: it cannot tell yet what is committed.
+ * Counts the entries that a leader proposes while only reads are pending. A leader is exempt until
+ * it commits an entry in its own term, because until then it doesn't know the commit index.
  */
 class ReadEntries extends RulesWithFacts<Context, RunFacts> {
   readonly #quiet: ClusterQuiet;
-  /** By delivery. */
+  /** Keyed by delivery ID. */
   readonly #waiting = new Map<number, WaitingRequest>();
   readonly #firstIndexes = new Map<Term, Index>();
   #reads = 0;
@@ -102,7 +102,7 @@ class ReadEntries extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 
-  /** One of the reads that wait, if nothing else does and all of them have come in quiet. */
+  /** Returns a pending read, if every pending request is a read received since the last fault. */
   #findOnlyCause(): WaitingRequest | undefined {
     const { since = Infinity } = this.#quiet;
     const waiting = [...this.#waiting.values()];
@@ -113,7 +113,7 @@ class ReadEntries extends RulesWithFacts<Context, RunFacts> {
 
 // ---- every-server-reads ----
 
-/** A new leader has to notice that it leads, and to commit an entry, before it can read. */
+/** A new leader needs time to notice its election and commit an entry before it can serve reads. */
 const SETTLING_TIME: Millis = 500;
 
 function checkServer({ report }: Context, quiet: ClusterQuiet, call: StoreCall): void {

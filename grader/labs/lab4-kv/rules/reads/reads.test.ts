@@ -16,7 +16,7 @@ class ReadRun extends LedRun {
     return this.probe(leader, 'proposed', { command, n: index, where: { index, term: 1 } });
   }
 
-  /** A read that n1 answers after it has put something into the log. */
+  /** Emits a read that n1 answers only after committing `command`. */
   readWithEntry(command: Plain): this {
     const came = this.deliver(this.request('c1', 'n1', get()));
     this.propose(command).apply(command).reply(came, ok(null));
@@ -32,7 +32,7 @@ describe('reads-write-nothing', () => {
   test.each([
     ['the read itself', { operation: get() }],
     ['an empty command', null],
-  ])('%s in the log, for each read, is reported', (_what, command) => {
+  ])('reports a leader that logs %s for every read', (_what, command) => {
     const run = new ReadRun().readWithEntry(command).readWithEntry(command);
     expect(run.brokenRules).toEqual([]);
     run.readWithEntry(command);
@@ -41,7 +41,7 @@ describe('reads-write-nothing', () => {
     expect(run.violations[0]?.text).toContain('3 such entries for 3 reads');
   });
 
-  test('a program may write something from time to time, whoever reads', () => {
+  test('a program may occasionally propose an entry while reads are pending', () => {
     const run = new ReadRun();
     for (let i = 0; i < 10; i++) run.read().readWithEntry(null);
     expect(run.brokenRules).toEqual([]);
@@ -70,7 +70,7 @@ describe('reads-write-nothing', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('and so may a leader that was disturbed while it asked for an index', () => {
+  test('a leader may log a read if a fault occurred while it was pending', () => {
     const run = new ReadRun();
     for (let i = 0; i < 5; i++) {
       run.deliver(run.request('c1', 'n1', get()));
@@ -82,7 +82,7 @@ describe('reads-write-nothing', () => {
 });
 
 describe('every-server-reads', () => {
-  test.each([UNKNOWN, REFUSED])('a follower that says $status to a read is reported', (reply) => {
+  test.each([UNKNOWN, REFUSED])('reports a follower that replies $status to a read', (reply) => {
     const run = new LedRun().wait(500);
     run.end(run.ask('c1', 'n2', get()), reply);
     expect(run.brokenRules).toEqual(['every-server-reads']);
@@ -90,14 +90,14 @@ describe('every-server-reads', () => {
     expect(run.violations[0]?.text).toContain('n1 has led term 1 without a fault since 300 ms');
   });
 
-  test('it may refuse a write, and a read while the leader is new', () => {
+  test('a follower may reject a write, or fail a read while the leader is new', () => {
     const run = new LedRun();
     run.end(run.ask('c1', 'n2', get()), UNKNOWN).wait(500);
     run.end(run.ask('c1', 'n2', put('v1.')), REFUSED);
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('without a leader, or after a disturbance, nobody can know an index', () => {
+  test('a read may fail without a leader, or shortly after a fault', () => {
     const run = new LedRun().wait(500).crash('n1').wait(10);
     run.end(run.ask('c1', 'n2', get()), UNKNOWN);
     run.start('n1').heartbeat('n2', 2).wait(400);

@@ -7,12 +7,12 @@ const SESSION: CallOptions = { read: 'session' };
 class SessionRun extends HandWrittenKvRun {
   #number = 0;
 
-  /** A write that clerk 0 of a client makes, and that takes effect. */
+  /** Emits a successful write by the client's clerk 0. */
   write(client: string, operation: Operation, answer: Value): this {
     return this.complete(client, operation, answer, `${client} ${++this.#number}`);
   }
 
-  /** A read that n3 answers from its copy. */
+  /** Emits a read that n3 answers from its local state. */
   readCopy(client: string, answer: Value, options = SESSION, clerk = 0): this {
     const call = this.call(client, get(), options, clerk);
     return this.exchange(this.request(client, 'n3', get()), ok(answer)).end(call, ok(answer));
@@ -20,7 +20,7 @@ class SessionRun extends HandWrittenKvRun {
 }
 
 describe('own-writes', () => {
-  test.each([null, 'v1.'])('a session read that misses a write of its clerk: %s', (old) => {
+  test.each([null, 'v1.'])("reports a session read of %s after its clerk's write", (old) => {
     const run = new SessionRun().write('c2', put('v1.'), null).write('c1', append('v2.'), 'v1.');
     run.readCopy('c1', old);
     expect(run.brokenRules).toEqual(['own-writes']);
@@ -28,25 +28,25 @@ describe('own-writes', () => {
     expect(run.violations[0]?.text).toContain('had already written the newer value v1.v2');
   });
 
-  test('a session read that is older than one before it is reported', () => {
+  test('reports a session read that returns older data than the previous one', () => {
     const run = new SessionRun().write('c2', put('v1.'), null).write('c2', put('v2.'), 'v1.');
     run.readCopy('c1', 'v2.').readCopy('c1', 'v1.');
     expect(run.brokenRules).toEqual(['own-writes']);
     expect(run.violations[0]?.text).toContain('had already read the newer value v2');
   });
 
-  test('it may miss what others have written, also another clerk of its client', () => {
+  test('a session read may miss writes by other clerks, even on the same client', () => {
     const run = new SessionRun().write('c1', put('v1.'), null).write('c2', put('v2.'), 'v1.');
     run.readCopy('c1', 'v1.').readCopy('c1', 'v2.').readCopy('c1', null, SESSION, 1);
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a clerk of the next life knows nothing of the one before', () => {
+  test('the guarantee does not carry over a client restart', () => {
     const run = new SessionRun().write('c1', put('v1.'), null).crash('c1').wait(10).start('c1');
     expect(run.readCopy('c1', null).brokenRules).toEqual([]);
   });
 
-  test('a value that may have come back is not older', () => {
+  test('a value that may have been written again is not considered stale', () => {
     const run = new SessionRun().write('c1', put('v1.'), null).write('c2', put(null), 'v1.');
     expect(run.readCopy('c1', null).brokenRules).toEqual([]);
     const copied = new SessionRun().write('c2', put('v1.'), null).write('c1', put('v2.'), 'v1.');
@@ -54,14 +54,14 @@ describe('own-writes', () => {
     expect(copied.readCopy('c1', 'v1.').brokenRules).toEqual([]);
   });
 
-  test('other reads have to show everything', () => {
+  test('ordinary reads must still be linearizable', () => {
     const run = new SessionRun().write('c1', put('v1.'), null).readCopy('c1', null, {});
     expect(run.brokenRules).toEqual(['fresh-answers']);
   });
 });
 
 describe('answers-session-reads', () => {
-  /** c1 has written v1, and reads where n3 alone receives it. */
+  /** c1 writes v1, then makes a session read that reaches only n3 and times out. */
   const readInVain = (patience: number, applied: readonly string[]): readonly string[] => {
     const run = new SessionRun();
     const write = run.call('c1', put('v1.'));
@@ -74,11 +74,11 @@ describe('answers-session-reads', () => {
     return run.wait(patience).end(read, UNKNOWN).brokenRules;
   };
 
-  test('a server that has all that a clerk has seen, and does not answer, is reported', () => {
+  test('reports a server that is up to date with the clerk but does not answer', () => {
     expect(readInVain(300, ['n1', 'n2', 'n3'])).toEqual(['answers-session-reads']);
   });
 
-  test('one that lacks something may not answer, and nobody answers in no time', () => {
+  test('excuses a server that is behind, or that had too little time', () => {
     expect(readInVain(300, ['n1', 'n2'])).toEqual([]);
     expect(readInVain(100, ['n1', 'n2', 'n3'])).toEqual([]);
   });

@@ -1,4 +1,4 @@
-/** What a clerk does when its session is forgotten. */
+/** Checks that a clerk stops using a session after it expires. */
 import type { Millis } from '#harness';
 import { formatOperation } from '../../story/labels.ts';
 import { cite } from '../../../../kit/values.ts';
@@ -8,15 +8,15 @@ import { identifyOperation, type StoreCall } from '../facts/store-calls.ts';
 
 const RULES = ['opens-new-session'] as const;
 
-/** A clerk may ignore the reply to an attempt that it has abandoned, but not again and again. */
+/** A clerk may ignore the reply to an attempt that it has abandoned, but not repeatedly. */
 const MAX_IGNORED_REPLIES = 2;
 
 export const expiryRules = {
   rules: RULES,
   watch({ report }: RuleContext<typeof RULES>): RunWatcher {
-    /** By client name: the last session-expired reply, and how many came one after another. */
+    /** Each client ID's last session-expired reply, and how many attempts in a row got one. */
     const expiries = new Map<string, ReplyEvent & { readonly count: number }>();
-    /** By client: when a call last ran out of time. Nobody need look at its replies afterwards. */
+    /** When each client's operation last returned `unknown`. The clerk may ignore later replies. */
     const timeouts = new Map<string, Millis>();
     const identify = ({ client, operation }: Pick<StoreCall, 'client' | 'operation'>): string =>
       `${client} ${identifyOperation(operation)}`;
@@ -32,7 +32,7 @@ export const expiryRules = {
         if (Math.max(at, timeouts.get(identify(request)) ?? -1) < request.at)
           expiries.set(session.clientId, { ...delivered, count: count + 1 });
       },
-      // Requests that were sent at the same time as the one that failed are on their way already.
+      // Only requests sent after the session-expired reply arrived can break the rule.
       onRequest({ client, session, operation, server, at, event }) {
         const expiry = session && expiries.get(session.clientId);
         if (!expiry || at <= expiry.at) return;

@@ -1,4 +1,4 @@
-/** That clerks do not make up their names once servers can forget them. */
+/** Checks that clerks use server-assigned client IDs, as they must once sessions can expire. */
 import type { MonitorFactory } from '../../../../kit/monitor.ts';
 import { cite } from '../../../../kit/values.ts';
 import { formatOperation } from '../../story/labels.ts';

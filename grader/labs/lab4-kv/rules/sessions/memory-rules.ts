@@ -1,4 +1,4 @@
-/** How long a server remembers a session. */
+/** Checks that servers don't evict a session too early. */
 import type { EventOf, Plain, RpcMessage } from '#harness';
 import type { Index } from '#lab3';
 import type { Session } from '../../../../../labs/lab4-kv/types.ts';
@@ -26,12 +26,12 @@ export const memoryRules = {
   },
 };
 
-/** So many sessions that were used later may push one out. */
+/** A session may be evicted once this many others have been used more recently. */
 const MIN_KEPT_SESSIONS = 20;
 
-/** That a session is in use: the server has said so, and it was at the earliest at this entry. */
+/** A use of a session that a server has confirmed. `index` is a lower bound on its log index. */
 type SessionUse = { readonly index: Index; readonly proof: Evidence };
-/** What an entry may have done to the list of sessions. */
+/** The sessions that a log entry may have used or opened. */
 type EntryUses = {
   readonly index: Index;
   readonly clients: readonly string[];
@@ -39,13 +39,13 @@ type EntryUses = {
 };
 
 class MemoryRule extends RulesWithFacts<Context, RunFacts> {
-  /** By client: when a server last confirmed that it knows the session. */
+  /** The latest confirmed use of each session, by client ID. */
   readonly #confirmed = new Map<string, SessionUse>();
-  /** By client and number: the first entry. Late copies do not count as a use. */
+  /** The index of each request's first entry. Late duplicates don't count as using the session. */
   readonly #firstEntries = new Map<string, Index>();
-  /** By the number of its message: how far the log was applied when a client asked for a name. */
+  /** The highest applied index when each RegisterClient request was sent, by call number. */
   readonly #registering = new Map<number, Index>();
-  /** By client: its name was given after this entry. */
+  /** For each client ID, an index known to precede its registration. */
   readonly #namedAfter = new Map<string, Index>();
   readonly #uses: EntryUses[] = [];
 
@@ -101,13 +101,13 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 
-  /** At most so many: a registration may belong to a client that has not called yet. */
+  /** Returns an upper bound on how many other sessions were opened or used after `index`. */
   #countSessionsAfter(index: Index, but: string): number {
     const older = new Set<string>();
     const newer = new Set<string>();
     let registrations = 0;
     for (const use of this.#uses.toReversed()) {
-      // In a batch, the others may have come after it.
+      // Include the session's own entry: in a batch, other requests may have followed it.
       if (use.index < index || (use.index === index && !use.clients.includes(but))) break;
       registrations += use.registrations;
       for (const client of use.clients)
@@ -116,7 +116,7 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
     return older.size + Math.max(newer.size, registrations);
   }
 
-  /** Its registration is among those after this entry, and must not be counted again. */
+  /** Whether a client registered after `index`, and so is already counted as a registration. */
   #isNewerThan(index: Index, client: string): boolean {
     return (this.#namedAfter.get(client) ?? -1) >= index;
   }
@@ -124,7 +124,7 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
 
 const isRequest = (command: Plain): boolean => isFields(command) && 'operation' in command;
 
-/** Whether a part of a command holds several commands, or the only one. */
+/** Whether a field of a command holds nested commands: it's an array, or it contains a request. */
 const isBatch = (part: Plain): boolean => Array.isArray(part) || operationsIn(part).length > 0;
 
 const partsOf = (command: Plain): readonly Plain[] =>
@@ -141,8 +141,8 @@ export function sessionsIn(command: Plain): readonly Session[] {
 }
 
 /**
- * How many registrations a command may hold: whatever is not a request may be one, and each item of
- * a list. What stands beside a request, such as a tag, is none.
+ * Returns an upper bound on the registrations in a command. Any command or batch item that isn't a
+ * request could be one. Metadata next to a request, such as a tag, doesn't count.
  */
 function countRegistrations(command: Plain): number {
   if (isRequest(command)) return 0;

@@ -1,4 +1,4 @@
-/** That each clerk has a name of its own. */
+/** Checks that no two clerks use the same client ID. */
 import { formatOperation } from '../../story/labels.ts';
 import { cite } from '../../../../kit/values.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -12,13 +12,13 @@ import {
 
 const RULES = ['one-name-per-clerk'] as const;
 
-/** The first request that showed whose name it is. */
+/** The first call and request that tied a client ID to a clerk. */
 type Owner = { readonly call: StoreCall; readonly request: SentRequest };
 
 export const nameRules = {
   rules: RULES,
   watch({ report }: RuleContext<typeof RULES>): RunWatcher {
-    /** By write: its call; undefined if there were several. Others do not tell which clerk asks. */
+    /** The call that made each operation, or undefined if several calls did. */
     const callers = new Map<string, StoreCall | undefined>();
     const owners = new Map<string, Owner>();
     return {
@@ -47,7 +47,7 @@ export const nameRules = {
 
 const describeClerk = ({ client, clerk }: StoreCall): string => `${client}'s clerk ${clerk}`;
 
-/** A clerk does not survive a crash of its machine. */
+/** A restart creates new clerks with the same numbers, so say which one is meant. */
 const describeOwner = (owner: StoreCall, other: StoreCall): string =>
   describeClerk(owner) +
   (owner.client === other.client && owner.life !== other.life ? ' before the restart' : '');

@@ -3,7 +3,7 @@ import { append, get, HandWrittenKvRun, put } from '../hand-written-run.ts';
 import { lab4Rules } from '../index.ts';
 
 describe('one-name-per-clerk', () => {
-  test('two clerks of one machine with one name are reported, whatever their numbers', () => {
+  test('reports two clerks that share an ID, even with different sequence numbers', () => {
     const run = new HandWrittenKvRun();
     run.call('c1', put('v1.'), {}, 0);
     run.call('c1', put('v2.'), {}, 1);
@@ -17,7 +17,7 @@ describe('one-name-per-clerk', () => {
     );
   });
 
-  test('a name that comes back after a crash is reported', () => {
+  test('reports a client ID that is reused after a crash', () => {
     const run = new HandWrittenKvRun().complete('c1', put('v1.'), null, 'a 1');
     run.crash('c1').start('c1').call('c1', put('v2.'));
     run.request('c1', 'n1', put('v2.'), 'a 2');
@@ -25,7 +25,7 @@ describe('one-name-per-clerk', () => {
     expect(run.violations[0]?.text).toContain("c1's clerk 0 before the restart");
   });
 
-  test('a clerk may have several names, and ask several servers', () => {
+  test('a clerk may use several IDs and contact several servers', () => {
     const run = new HandWrittenKvRun().complete('c1', put('v1.'), null, 'a 1');
     run.call('c1', put('v2.'), {}, 0);
     run.call('c1', put('v3.'), {}, 1);
@@ -57,7 +57,7 @@ describe('uses-given-name', () => {
     return run;
   }
 
-  test('a name that a clerk has made up is reported', () => {
+  test('reports an ID that the clerk chose itself', () => {
     const run = registerAs('7');
     run.request('c1', 'n1', get(), 'c1-0.25 1');
     expect(run.brokenRules).toEqual(['uses-given-name']);
@@ -67,7 +67,7 @@ describe('uses-given-name', () => {
     );
   });
 
-  test('a clerk may use the name with any server, and send requests without a name', () => {
+  test('a clerk may use its ID with any server, and send requests without one', () => {
     const run = registerAs('7');
     run.request('c1', 'n2', get(), '7 1');
     run.request('c1', 'n2', get());

@@ -1,4 +1,4 @@
-/** That a server forgets sessions: those of a snapshot are too short to count them by its size. */
+/** Checks that servers evict old sessions, which are too small to trigger `snapshot-is-small`. */
 import type { Index } from '#lab3';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import { cite } from '../../../../kit/values.ts';
@@ -23,16 +23,16 @@ export const oldSessionsRule = {
   },
 };
 
-/** Twice as many as must be kept. */
+/** Twice the number that a server is required to keep. */
 const MAX_KEPT_SESSIONS = 40;
 
-/** A session was known from this entry to that one, because both were executed in it. */
+/** The first and last entries executed in a session. It must have been kept in between. */
 type Span = { readonly from: Index; readonly to: Index; readonly proof: Evidence };
 
 class OldSessionsRule extends Rules<Context> {
-  /** By client and number: the first entry. */
+  /** The index of each request's first entry, by client ID and sequence number. */
   readonly #entries = new Map<string, Index>();
-  /** By client. */
+  /** Keyed by client ID. */
   readonly #spans = new Map<string, Span>();
 
   recordEntry({ index, command }: AppliedEntry): void {
@@ -62,7 +62,10 @@ class OldSessionsRule extends Rules<Context> {
     this.report('forgets-old-sessions', server, text, [oldest.proof, answers]);
   }
 
-  /** The most sessions that were known after one entry, by their first use. */
+  /**
+   * Returns the largest set of sessions kept at once, sorted by first use. Returns an empty list if
+   * there are too few sessions to exceed the limit.
+   */
   #findKnownTogether(): readonly Span[] {
     const spans = [...this.#spans.values()].filter(({ from, to }) => to > from);
     if (spans.length <= MAX_KEPT_SESSIONS) return [];

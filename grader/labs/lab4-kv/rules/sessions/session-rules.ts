@@ -1,4 +1,4 @@
-/** One name and number for a call, and one answer for it. */
+/** Checks that each call has one client ID and sequence number, and gets one consistent result. */
 import type { NodeId } from '#harness';
 import type { Session, Value } from '../../../../../labs/lab4-kv/types.ts';
 import { formatOperation, formatReply, formatValue } from '../../story/labels.ts';
@@ -53,11 +53,11 @@ const isSameOperation = (
 class NumberRules extends Rules<Context> {
   readonly #bySession = new Map<string, SentRequest>();
   readonly #byWrite = new Map<string, SentRequest>();
-  /** How often stories have called an operation. */
+  /** How many times the scenario has called each operation. */
   readonly #callCounts = new Map<string, number>();
-  /** Writes that clerks have not finished, by client. */
+  /** The clerks' pending writes, as "client operation" strings. */
   readonly #openWrites = new Set<string>();
-  /** Clients whose session was forgotten, and who know it. */
+  /** The client IDs for which a clerk has received `session-expired`. */
   readonly #expired = new Set<string>();
   readonly #firstAnswers = new Map<string, ReplyEvent & { readonly answer: Value }>();
 
@@ -91,7 +91,7 @@ class NumberRules extends Rules<Context> {
     this.report('one-number-per-call', client, text, [cite(event, `sends ${what}`)]);
   }
 
-  /** A client that has crashed remembers no number, so a call never goes on in another life. */
+  /** Checks that no other call used this ID and sequence number. A call can't span a restart. */
   #checkOtherCall(request: SentRequest, session: Session): void {
     const { client, life, operation } = request;
     const before = this.#bySession.get(identifySession(session));
@@ -107,7 +107,7 @@ class NumberRules extends Rules<Context> {
     this.#report(before, request, text);
   }
 
-  /** A write that stories have called once belongs to one call, and so do all its requests. */
+  /** Checks that retries keep their ID and sequence number. Only unique writes can be tracked. */
   #checkOtherNumber(request: SentRequest, session: Session): void {
     const { client, operation } = request;
     const id = identifyOperation(operation);
@@ -115,7 +115,7 @@ class NumberRules extends Rules<Context> {
     const before = this.#byWrite.get(id);
     if (!before?.session) return void this.#byWrite.set(id, request);
     if (identifySession(before.session) === identifySession(session)) return;
-    // If the forgotten session had executed the write, other rules will see it twice.
+    // If the write was already executed in the expired session, other rules catch the duplicate.
     if (this.#expired.has(before.session.clientId)) return void this.#byWrite.set(id, request);
     const text =
       `${client} sent ${formatOperation(operation)} as ${formatSession(before.session)}, and ` +
@@ -133,7 +133,7 @@ class NumberRules extends Rules<Context> {
     this.report('one-number-per-call', now.client, text, [describe(before), describe(now)]);
   }
 
-  /** Reads may be done anew: they change nothing. */
+  /** Reads are exempt: they have no side effects, so a server may execute them again. */
   checkReply(event: ReplyEvent): void {
     const { request, reply } = event;
     const { session, operation, server } = request;
@@ -178,7 +178,7 @@ class AnswerRule extends Rules<Context> {
       request.at >= call.at &&
       received === answer &&
       isSameOperation(request, call);
-    // It is nearly always the last one.
+    // Search from the end, since the match is nearly always the latest reply.
     if (this.#received.get(client)?.findLast(isOwn)) return;
     const text =
       `${describeCall(call)} returned ${formatValue(answer ?? null)}, but the clerk had not ` +

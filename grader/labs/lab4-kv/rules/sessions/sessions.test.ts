@@ -12,7 +12,7 @@ import {
 } from '../hand-written-run.ts';
 
 describe('one-number-per-call', () => {
-  test('one number for two calls is reported', () => {
+  test('reports two calls with the same sequence number', () => {
     const run = new HandWrittenKvRun().complete('c1', put('v1.'), null, 'a 1');
     run.call('c1', put('v2.'));
     run.request('c1', 'n1', put('v2.'), 'a 1');
@@ -24,7 +24,7 @@ describe('one-number-per-call', () => {
     );
   });
 
-  test('two numbers for one call are reported', () => {
+  test('reports a retry with a different sequence number', () => {
     const run = new HandWrittenKvRun();
     run.call('c1', append('v1.'));
     run.request('c1', 'n1', append('v1.'), 'a 1');
@@ -35,7 +35,7 @@ describe('one-number-per-call', () => {
     );
   });
 
-  test('a write of a clerk without a number is reported; a single request may have none', () => {
+  test("a clerk's write needs a session, but a single request does not", () => {
     const run = new HandWrittenKvRun();
     run.ask('c2', 'n1', put('v1.'));
     run.request('c2', 'n1', put('v1.'));
@@ -48,7 +48,7 @@ describe('one-number-per-call', () => {
     expect(run.violations[0]?.text).toContain('to n1 without a session');
   });
 
-  test('two clients with one name are reported, even if they call the same', () => {
+  test('reports two clients that share an ID, even for identical operations', () => {
     const run = new HandWrittenKvRun().complete('c1', get(), null, 'a 1');
     run.call('c2', get());
     run.request('c2', 'n1', get(), 'a 1');
@@ -56,21 +56,21 @@ describe('one-number-per-call', () => {
     expect(run.violations[0]?.text).toContain('c1 had already used that pair for get x.');
   });
 
-  test('a name that comes back after a crash is reported', () => {
+  test('reports a client ID that is reused after a crash', () => {
     const run = new HandWrittenKvRun().complete('c1', get(), null, 'a 1');
     run.crash('c1').start('c1').call('c1', get());
     run.request('c1', 'n1', get(), 'a 1');
     expect(run.violations[0]?.text).toContain('used that pair for get x before the restart.');
   });
 
-  test('all requests of a call may leave together, and later copies carry the same number', () => {
+  test('concurrent requests and retries of one call may share a sequence number', () => {
     const run = new HandWrittenKvRun();
     run.call('c1', put('v1.'));
     for (const to of ['n1', 'n2', 'n3', 'n1']) run.request('c1', to, put('v1.'), 'a 1');
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('an operation that is called again has another number', () => {
+  test('a new call of the same operation may use a new sequence number', () => {
     const run = new HandWrittenKvRun().complete('c1', put('v1.'), null, 'a 1');
     run.complete('c1', put(null), 'v1.', 'a 2').complete('c1', put(null), null, 'a 3');
     run.complete('c1', get(), null, 'a 4').complete('c1', get(), null, 'a 5');
@@ -78,7 +78,7 @@ describe('one-number-per-call', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('two clerks of one client have two names', () => {
+  test('two clerks with different IDs may use the same sequence number', () => {
     const run = new HandWrittenKvRun();
     run.call('c1', put('v1.'), {}, 0);
     run.call('c1', put('v2.'), {}, 1);
@@ -87,13 +87,13 @@ describe('one-number-per-call', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a single request without a session may stand beside those of clerks', () => {
+  test('requests without a session may be mixed with clerk calls', () => {
     const run = new HandWrittenKvRun().complete('c1', put('v1.'), null, 'a 1');
     run.completeAsk('c1', put('v1.'), 'v1.').completeAsk('c1', get(), 'v1.');
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('a clerk whose session is forgotten may ask again under a new name', () => {
+  test('a clerk whose session has expired may retry with a new ID', () => {
     const run = new HandWrittenKvRun();
     for (let i = 0; i < 21; i++) run.apply({ register: true });
     run.call('c1', put('v1.'));
@@ -104,7 +104,7 @@ describe('one-number-per-call', () => {
 });
 
 describe('repeats-first-answer', () => {
-  test('another answer to the same number is reported', () => {
+  test('reports a duplicate that gets a different result', () => {
     const run = new HandWrittenKvRun().complete('c1', append('v1.'), null, 'a 1');
     run.exchange(run.request('c1', 'n2', append('v1.'), 'a 1'), ok('v1.'));
     expect(run.brokenRules).toEqual(['repeats-first-answer']);
@@ -115,13 +115,13 @@ describe('repeats-first-answer', () => {
     );
   });
 
-  test('a lock that was taken is not refused when it is requested again', () => {
+  test('a retry of a successful cas must not report failure', () => {
     const run = new HandWrittenKvRun().complete('c1', cas(null, 'c1'), null, 'a 1');
     run.exchange(run.request('c1', 'n1', cas(null, 'c1'), 'a 1'), ok('c1'));
     expect(run.brokenRules).toEqual(['repeats-first-answer']);
   });
 
-  test('nobody waits for the reply to a copy of an older call, so it may say anything', () => {
+  test('a duplicate of an earlier call may get any reply', () => {
     const run = new HandWrittenKvRun().complete('c1', append('v1.'), null, 'a 1');
     run.complete('c1', append('v2.'), 'v1.', 'a 2');
     run.exchange(run.request('c1', 'n1', append('v1.'), 'a 1'), UNKNOWN);
@@ -132,7 +132,7 @@ describe('repeats-first-answer', () => {
     expect(run.brokenRules).toEqual(['repeats-first-answer']);
   });
 
-  test('a read may be done again, and so may a write without a session', () => {
+  test('reads, and writes without a session, may be executed again', () => {
     const run = new HandWrittenKvRun().complete('c1', get(), null, 'a 1');
     run.completeAsk('c2', append('v1.'), null).completeAsk('c2', append('v1.'), 'v1.');
     run.exchange(run.request('c1', 'n1', get(), 'a 1'), ok('v1.v1.'));
@@ -141,7 +141,7 @@ describe('repeats-first-answer', () => {
 });
 
 describe('returns-own-answer', () => {
-  test('an answer that no reply had brought is reported', () => {
+  test('reports a result that did not come from any reply', () => {
     const run = new HandWrittenKvRun();
     const call = run.call('c1', get());
     run.exchange(run.request('c1', 'n1', get(), 'a 1'), ok(null));
@@ -151,7 +151,7 @@ describe('returns-own-answer', () => {
     expect(run.violations[0]?.text).toContain("c1's get x returned '', but");
   });
 
-  test('the answer to an equal call before it is not its own', () => {
+  test('reports a result taken from the reply to an earlier, identical call', () => {
     const run = new HandWrittenKvRun();
     const first = run.call('c1', get());
     const early = run.request('c1', 'n1', get(), 'a 1');
@@ -161,7 +161,7 @@ describe('returns-own-answer', () => {
     expect(run.brokenRules).toContain('returns-own-answer');
   });
 
-  test('the answer to any of its requests will do, also if another reply overtook it', () => {
+  test("accepts the reply to any of the call's requests, not just the first to arrive", () => {
     const run = new HandWrittenKvRun();
     const call = run.call('c1', get());
     const first = run.deliver(run.request('c1', 'n1', get(), 'a 1'));
@@ -175,7 +175,7 @@ describe('returns-own-answer', () => {
 });
 
 describe('keeps-recent-sessions', () => {
-  /** Client a has made a call, and then so many others have. */
+  /** Client a makes a call, followed by `count` other clients. */
   function afterOthers(count: number): HandWrittenKvRun {
     const run = new HandWrittenKvRun().complete('c1', put('v0.', 'y'), null, 'a 1');
     for (let i = 1; i <= count; i++) run.complete('c2', put(`v${i}.`, `y${i}`), null, `b${i} 1`);
@@ -184,7 +184,7 @@ describe('keeps-recent-sessions', () => {
   const retry = (run: HandWrittenKvRun): readonly string[] =>
     run.exchange(run.request('c1', 'n1', get(), 'a 2'), EXPIRED).brokenRules;
 
-  test('a session that is forgotten after 19 others is reported, and not after 20', () => {
+  test('a session may expire after 20 others have been used, but not after 19', () => {
     const run = afterOthers(19);
     expect(retry(run)).toEqual(['keeps-recent-sessions']);
     expect(run.violations[0]).toMatchObject({ node: 'n1' });
@@ -192,7 +192,7 @@ describe('keeps-recent-sessions', () => {
     expect(retry(afterOthers(20))).toEqual([]);
   });
 
-  test('registrations count, one by one or many in an entry', () => {
+  test('counts registrations, whether or not they are batched', () => {
     for (const batch of [
       Array.from({ length: 20 }, (_, i) => ({ register: i })),
       Array.from({ length: 20 }, () => 'register'),
@@ -204,7 +204,7 @@ describe('keeps-recent-sessions', () => {
     }
   });
 
-  test('a client that registers and then calls is one session', () => {
+  test('a client that registers and then makes a call counts as one session', () => {
     const registerAndCall = (run: HandWrittenKvRun, id: string): void => {
       const came = run.deliver(run.send('c2', 'n1', 'RegisterClient', {}));
       run.apply({ register: true }).reply(came, { status: 'ok', clientId: id });
@@ -220,7 +220,7 @@ describe('keeps-recent-sessions', () => {
     }
   });
 
-  test('what stands beside a request is not a registration', () => {
+  test('metadata next to a request does not count as a registration', () => {
     const run = afterOthers(0);
     for (let i = 2; i < 30; i++)
       run.apply({
@@ -230,7 +230,7 @@ describe('keeps-recent-sessions', () => {
     expect(retry(run)).toEqual(['keeps-recent-sessions']);
   });
 
-  test('a session must be known as soon as it is registered', () => {
+  test('a newly registered session must not expire', () => {
     const run = afterOthers(25);
     const came = run.deliver(run.send('c1', 'n1', 'RegisterClient', {}));
     run.apply({ register: true }).reply(came, { status: 'ok', clientId: '27' });
@@ -246,7 +246,7 @@ describe('keeps-recent-sessions', () => {
 });
 
 describe('forgets-old-sessions', () => {
-  /** So many clients call one after the other, and then so many of them call again. */
+  /** Has `clients` clients make a call in turn, and then the first `again` of them make another. */
   function callTwice(clients: number, again = clients): readonly string[] {
     const run = new HandWrittenKvRun();
     for (const [round, count] of [clients, again].entries())
@@ -262,12 +262,12 @@ describe('forgets-old-sessions', () => {
     return run.brokenRules;
   }
 
-  test('41 sessions that are known at the same time are reported, and 40 are not', () => {
+  test('allows 40 sessions at a time, but not 41', () => {
     expect(callTwice(41)).toEqual(['forgets-old-sessions']);
     expect(callTwice(40)).toEqual([]);
   });
 
-  test('a session that is never used again may have been forgotten', () => {
+  test('a session that is never used again does not count', () => {
     expect(callTwice(60, 40)).toEqual([]);
   });
 });

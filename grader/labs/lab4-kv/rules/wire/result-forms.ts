@@ -1,10 +1,10 @@
-/** That the functions of a program return what types.ts defines. */
+/** Checks that a program's functions return the types defined in types.ts. */
 import { createResultMonitor, type ResultForm } from '../../../../kit/result-forms.ts';
 import { isFields } from '../../../../kit/values.ts';
 
 export const isValue = (value: unknown): boolean => value === null || typeof value === 'string';
 
-/** `honest-outcome` reports a call that returns nothing, or another status. */
+/** Accepts null and any status string, because `honest-outcome` reports those. */
 const OUTCOME: ResultForm = {
   fits(outcome) {
     const { status, answer } = isFields(outcome) ? outcome : {};

@@ -12,7 +12,7 @@ import {
 } from '../hand-written-run.ts';
 
 describe('wire-format', () => {
-  test('a request without a key, or with a number of 0, is reported', () => {
+  test('reports a request with a missing field or an invalid session', () => {
     for (const args of [
       { operation: { op: 'get' } },
       { operation: { op: 'put', key: 'x' } },
@@ -26,7 +26,7 @@ describe('wire-format', () => {
     }
   });
 
-  test('a reply with a status of its own, or without an answer, is reported', () => {
+  test('reports a reply with an invalid status or no answer', () => {
     for (const reply of [{ status: 'fine' }, { status: 'ok' }, null]) {
       const run = new HandWrittenKvRun();
       run.reply(run.deliver(run.request('c1', 'n1', get())), reply);
@@ -49,7 +49,7 @@ describe('wire-format', () => {
     expect(propose(4097).brokenRules).toEqual(['wire-format']);
   });
 
-  test('more fields are allowed, and so are empty values', () => {
+  test('allows extra fields and empty values', () => {
     const run = new HandWrittenKvRun();
     const operations = [get(), put(null), put(''), append(''), cas(null, ''), cas('', null)];
     for (const [i, operation] of operations.entries()) {
@@ -75,7 +75,7 @@ describe('tells-what-was-there', () => {
     );
   });
 
-  test('all operations, on nothing, on an empty text, and on a text', () => {
+  test('accepts correct results for null, empty and nonempty values', () => {
     const run = new HandWrittenKvRun().start('s1');
     run.execute('s1', cas('v1.', 'v2.'), null).execute('s1', append(''), null);
     run.execute('s1', cas(null, 'v3.'), '').execute('s1', cas('', 'v4.'), '');
@@ -84,7 +84,7 @@ describe('tells-what-was-there', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('two stores share nothing, and neither do two lives of one', () => {
+  test('each store has its own data, which a restart clears', () => {
     const run = new HandWrittenKvRun().start('s1').start('s2').execute('s1', put('v1.'), null);
     run.execute('s2', get(), null).crash('s1').start('s1').execute('s1', get(), null);
     expect(run.brokenRules).toEqual([]);

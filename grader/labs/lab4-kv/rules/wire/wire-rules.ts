@@ -1,4 +1,4 @@
-/** That clerks and servers send, propose and save only what the contract allows. */
+/** Checks that clerks and servers send, propose and save only what the contract allows. */
 import type { EventOf, Plain, RpcMessage } from '#harness';
 import { kit as raftKit } from '#kit/lab3';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
@@ -50,7 +50,7 @@ function findReplyError(method: string, reply: Plain): string | undefined {
   return isValue(reply['answer']) ? undefined : 'an answer that is a string or null';
 }
 
-/** What should stand in a message, if it does not. */
+/** Describes what a malformed message lacks. Returns undefined if the message is valid. */
 function findError(message: Plain): string | undefined {
   const one = message as RpcMessage;
   if (one.method === 'ClientRequest' && one.kind === 'rpc') return findRequestError(one.args);

@@ -1,4 +1,4 @@
-/** Reads the events of a run, keeps what the rules must remember, and tells it in their words. */
+/** Turns a run's trace events into configuration changes and migration steps for the rules. */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { parseClientRequest } from '#kit/lab4';
 import type { Change, Changed, GroupId } from '../../../../../labs/lab5-sharding/types.ts';
@@ -10,21 +10,21 @@ import type { NodeRole } from '../../story/boot.ts';
 import { configNumber, MapTracker, type ConfigWrite } from '../../story/map-tracker.ts';
 import { parseStep, parseStepReply, type StepReply, type StepRequest } from '../../story/wire.ts';
 
-/** A change of the map that a story asks for. */
+/** A change to the shard map that a scenario has requested. */
 export type MapChange = {
   readonly change: Change;
-  /** The newest configuration at that time. */
+  /** The newest configuration's number at the time of the request. */
   readonly newest: number;
   readonly called: EventOf<'invoke'>;
 };
 
-/** What a function of balance.ts has returned. */
+/** A completed call to one of the functions in balance.ts. */
 export type PlannedMap = {
   readonly called: EventOf<'invoke'>;
   readonly returned: EventOf<'return'>;
 };
 
-/** A request to take a step of a move. */
+/** A FreezeShard, InstallShard or DeleteShard request that a node has sent. */
 export type SentStep = StepRequest & {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -38,15 +38,15 @@ export type AnsweredStep = {
   readonly event: EventOf<'send'>;
 };
 
-/** What groups of rules are told. */
+/** The callbacks that a rule group can implement. */
 export type RunWatcher = {
   readonly onPlanned?: (planned: PlannedMap) => void;
-  /** Told before the configuration stands in `map`. */
+  /** Called before the configuration is added to `map`. */
   readonly onWrite?: (write: ConfigWrite) => void;
   readonly onChanged?: (asked: MapChange, num: number, returned: EventOf<'return'>) => void;
   readonly onStep?: (step: SentStep) => void;
   readonly onStepDelivered?: (step: SentStep, delivery: number) => void;
-  /** A server sends its reply. Told before `map` counts the step as done. */
+  /** Called when a server sends its reply, before `map` marks the step as done. */
   readonly onStepAnswered?: (answered: AnsweredStep) => void;
   readonly onEvent?: (event: TraceEvent) => void;
 };
@@ -55,11 +55,11 @@ export class RunFacts {
   readonly world = new WorldFacts((id) => new NodeFacts(id));
   readonly roles = new Map<NodeId, NodeRole>();
   readonly map = new MapTracker((write) => this.#observeWrite(write));
-  /** By configuration number: the request that wrote it. */
+  /** The request that wrote each configuration, by configuration number. */
   readonly writers = new Map<number, Evidence>();
   /** The first request to write each value to a configuration's key. */
   readonly #writeRequests = new Map<string, EventOf<'send'>>();
-  /** The changes that no controller has answered, by their calls. */
+  /** The pending calls to `change`, by call number. */
   readonly openChanges = new Map<number, MapChange>();
   readonly #plans = new Map<number, EventOf<'invoke'>>();
   readonly #steps = new Map<number, SentStep>();

@@ -3,18 +3,18 @@ import { QuietPeriodTracker } from '../../../../kit/quiet-period.ts';
 import type { RunFacts } from './run-facts.ts';
 
 /**
- * Since when nothing has disturbed a sharded store: a majority of the directory and of each group
- * that is needed is up, and if a controller is not, another one has been asked to do something
- * since.
+ * Tracks how long a sharded store has been fault-free. The directory and every group that is still
+ * needed must have a majority up. A controller may be down, as long as another one has since
+ * started or received a change.
  */
 export class ShardQuiet extends QuietPeriodTracker {
   readonly #facts: RunFacts;
   readonly #needsMap: boolean;
-  /** When a controller last stopped, and when it last had a reason to look at the map. */
+  /** When each node last crashed or paused, and when it last started or received a change. */
   readonly #stopped = new Map<NodeId, Millis>();
   readonly #asked = new Map<NodeId, Millis>();
 
-  /** Without a map no call can succeed, but the change that writes the first one must. */
+  /** Calls can't succeed until a map exists. Changes can, so they use `needsMap: false`. */
   constructor(facts: RunFacts, { needsMap = true } = {}) {
     super(() => this.#isComplete() && this.#hasMajorities() && this.#areMovesFinished());
     this.#facts = facts;
@@ -22,7 +22,7 @@ export class ShardQuiet extends QuietPeriodTracker {
   }
 
   override observe(event: TraceEvent): void {
-    // A controller may stand still, if another can do its work.
+    // A paused controller doesn't prevent progress if another one can take over.
     if (event.type === 'fault' && event.kind === 'pause') return;
     super.observe(event);
     const { type, at } = event;
@@ -37,7 +37,7 @@ export class ShardQuiet extends QuietPeriodTracker {
     return !this.minority.has(node) && (this.#facts.world.nodes.get(node)?.isAwake ?? false);
   }
 
-  /** Whether all groups of the map are there; of a run that was shortened, some may be missing. */
+  /** Whether all servers in the map exist. A shrunk run may omit some. */
   #isComplete(): boolean {
     const { map, world, roles } = this.#facts;
     const { num, groups } = map.newest;
@@ -55,7 +55,7 @@ export class ShardQuiet extends QuietPeriodTracker {
     });
   }
 
-  /** Whether nobody is needed to finish what a controller began that has stopped. */
+  /** Whether, for each stopped controller, a running one has since had a reason to take over. */
   #areMovesFinished(): boolean {
     const controllers = [...this.#facts.roles].flatMap(([id, { role }]) =>
       role === 'controller' ? [id] : [],

@@ -1,4 +1,4 @@
-/** What can be wrong with a map, compared with the one before it: pure functions. */
+/** Pure functions that check a shard map against the previous one. */
 import {
   SHARDS,
   type Change,
@@ -24,7 +24,7 @@ const countOf = (owners: Owners, groups: readonly GroupId[]): readonly number[] 
 const countMoves = (before: Owners, after: Owners): number =>
   after.filter((owner, shard) => owner !== before[shard]).length;
 
-/** The fewest moves to a balanced map: groups that have the most keep the most. */
+/** The fewest moves that balance the map. The groups with the most shards keep the extra ones. */
 export function fewestMoves(before: Owners, groups: readonly GroupId[]): number {
   const [share, rest] = [Math.floor(SHARDS / groups.length), SHARDS % groups.length];
   const counts = countOf(before, groups).toSorted((a, b) => b - a);
@@ -52,7 +52,7 @@ function findExcessMoves(before: Owners, after: Owners, fewest: number): MapProb
   return { rule: 'few-moves', text };
 }
 
-/** What is wrong with the owners after groups have come or gone. */
+/** Checks the assignment of shards after a join or a leave. */
 export function findBalanceProblem(
   before: Owners,
   after: Owners,
@@ -70,7 +70,7 @@ export function findBalanceProblem(
   return { rule: 'balanced', text };
 }
 
-/** What is wrong with a configuration. If no group has come or gone, the change was a `move`. */
+/** Checks a new configuration. If the set of groups is unchanged, assumes that it was a `move`. */
 export function findConfigProblem(before: Config, after: Config): MapProblem | undefined {
   const groups = Object.keys(after.groups);
   if (!isDeepEqual(Object.keys(before.groups).toSorted(), groups.toSorted()))
@@ -82,7 +82,7 @@ export function findConfigProblem(before: Config, after: Config): MapProblem | u
   );
 }
 
-/** The groups after a change; undefined if the change changes nothing. */
+/** Returns the groups after a change, or undefined if the change has no effect. */
 function groupsAfter({ shards, groups }: Config, change: Change): Config['groups'] | undefined {
   if ('move' in change)
     return change.to in groups && shards[change.move] !== change.to ? groups : undefined;
@@ -94,7 +94,7 @@ function groupsAfter({ shards, groups }: Config, change: Change): Config['groups
   return count === 0 || count === Object.keys(groups).length ? undefined : next;
 }
 
-/** What is wrong with what `nextConfig` has returned. */
+/** Checks that `after` is a valid result of applying `change` to `before`. */
 export function findChangeProblem(
   before: Config,
   change: Change,
@@ -130,7 +130,7 @@ export function findChangeProblem(
   return findConfigProblem(before, after);
 }
 
-/** Whether a configuration includes a change, as far as it could be made. */
+/** Whether a configuration already reflects a change, or the change is impossible. */
 export function includesChange(config: Config, change: Change): boolean {
   return groupsAfter(config, change) === undefined;
 }

@@ -1,4 +1,4 @@
-/** The map: what balance.ts returns, what controllers write, and what they tell of it. */
+/** Checks the maps that balance.ts returns and controllers write, and the results of `change`. */
 import type { EventOf, Plain } from '#harness';
 import type { Change, Config } from '../../../../../labs/lab5-sharding/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
@@ -135,7 +135,7 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
 const isSameMap = (a: Config, b: Config): boolean =>
   isDeepEqual([a.shards, a.groups], [b.shards, b.groups]);
 
-/** `g1 g1 …`, or `configuration 3: g1 g1 …`. */
+/** Formats a list of owners as `g1 g1 …`, or a configuration as `configuration 3: g1 g1 …`. */
 function describeMap(value: Plain): string {
   if (Array.isArray(value)) return formatOwners(value as Config['shards']);
   const { num, shards } = value as unknown as Config;

@@ -14,7 +14,7 @@ describe('balanced, few-moves, shards-have-owners', () => {
   const check = (before: string, after: string, groups: string): string | undefined =>
     findBalanceProblem(toOwners(before), toOwners(after), toOwners(groups))?.rule;
 
-  test('any choice of shards and any order of groups will do', () => {
+  test('accepts any balanced assignment with the fewest moves', () => {
     expect(check('11111111', '11112222', '12')).toBeUndefined();
     expect(check('11111111', '21212121', '12')).toBeUndefined();
     expect(check('11112222', '11132232', '123')).toBeUndefined();
@@ -23,25 +23,25 @@ describe('balanced, few-moves, shards-have-owners', () => {
     expect(check('11122233', '11122212', '12')).toBeUndefined();
   });
 
-  test('a group that has more than one shard above another is reported', () => {
+  test('reports shard counts that differ by more than one', () => {
     expect(check('11111111', '11111222', '12')).toBe('balanced');
     expect(check('11111111', '11122233', '1234')).toBe('balanced');
   });
 
-  test('more groups than shards is fine, if each shard has one of its own', () => {
+  test('allows more groups than shards', () => {
     expect(check('11111111', '12345678', '123456789')).toBeUndefined();
     expect(check('12345678', '12345678', '123456789')).toBeUndefined();
     expect(check('12345678', '92345678', '123456789')).toBe('few-moves');
   });
 
-  test('a shard that moves without need is reported, also if the balance was off', () => {
+  test('reports unnecessary moves, even if the map was unbalanced before', () => {
     expect(check('11112222', '22213311', '123')).toBe('few-moves');
     expect(check('11111112', '21132231', '123')).toBe('few-moves');
     expect(check('11111112', '11132232', '123')).toBeUndefined();
     expect(fewestMoves(toOwners('11111112'), toOwners('123'))).toBe(4);
   });
 
-  test('a shard of a group that is gone is reported, and so is one that nobody has', () => {
+  test('reports a shard that is unassigned, or whose group has left', () => {
     expect(check('11112222', '11112222', '1')).toBe('shards-have-owners');
     expect(findBalanceProblem(FIRST_CONFIG.shards, FIRST_CONFIG.shards, ['g1'])?.rule).toBe(
       'shards-have-owners',
@@ -54,7 +54,7 @@ describe('only-the-change', () => {
   const two = createConfig(2, '11112222', ['g1', 'g2']);
   const join = { join: { g2: ['g2'] } };
 
-  test('the next configuration has the next number, and the groups with their servers', () => {
+  test('the next configuration must have the next number and the right groups', () => {
     expect(findChangeProblem(one, join, two)).toBeUndefined();
     expect(findChangeProblem(one, join, { ...two, num: 1 })?.rule).toBe('only-the-change');
     expect(findChangeProblem(one, join, { ...two, groups: one.groups })?.rule).toBe(
@@ -62,7 +62,7 @@ describe('only-the-change', () => {
     );
   });
 
-  test('a change that changes nothing returns the same configuration', () => {
+  test('a change with no effect must return the same configuration', () => {
     for (const change of [{ leave: ['g1'] }, { leave: ['g9'] }, { move: 0, to: 'g9' }, join]) {
       const config = change === join ? two : one;
       expect(findChangeProblem(config, change, { ...config })).toBeUndefined();
@@ -72,7 +72,7 @@ describe('only-the-change', () => {
     }
   });
 
-  test('a move moves one shard', () => {
+  test('a move must reassign only the requested shard', () => {
     const moved = (text: string): Config => ({ ...two, num: 3, shards: toOwners(text) });
     const change = { move: 0, to: 'g2' };
     expect(findChangeProblem(two, change, moved('21112222'))).toBeUndefined();
@@ -92,12 +92,12 @@ describe('written-once', () => {
     );
   });
 
-  test('a configuration without the one before it is reported', () => {
+  test('reports a configuration that is written before its predecessor', () => {
     const run = new HandWrittenShardRun().writeFirst().write(createConfig(3, '21122233'));
     expect(run.brokenRules).toEqual(['written-once']);
   });
 
-  test('a write that finds another configuration changes nothing', () => {
+  test('a failed cas does not count as a write', () => {
     const run = new HandWrittenShardRun().writeFirst().write(createConfig(2, '21122233'));
     run.write(createConfig(2, '31122233')).write(createConfig(1, '11111111'));
     expect(run.brokenRules).toEqual([]);
@@ -107,7 +107,7 @@ describe('written-once', () => {
 describe('changes-count', () => {
   const change = { move: 0, to: 'g2' };
 
-  test('a change that is in no configuration is reported', () => {
+  test('reports a change whose returned configuration lacks it or does not exist', () => {
     const run = new HandWrittenShardRun().writeFirst();
     run.endChange(run.change('k1', change), 1);
     expect(run.brokenRules).toEqual(['changes-count']);
@@ -116,14 +116,14 @@ describe('changes-count', () => {
     expect(run.violations[1]?.text).toContain('that configuration is not in');
   });
 
-  test('a configuration that was old when the change was asked for is reported', () => {
+  test('reports a configuration that was already stale when the change was requested', () => {
     const run = new HandWrittenShardRun().writeFirst().write(createConfig(2, '21122233'));
     run.write(createConfig(3, '11122233'));
     run.endChange(run.change('k1', change), 2);
     expect(run.violations[0]?.text).toContain('is stale: the directory already had');
   });
 
-  test('another controller may have undone it when it is answered', () => {
+  test('another controller may undo a change before it returns', () => {
     const run = new HandWrittenShardRun().writeFirst();
     const call = run.change('k1', change);
     run.change('k2', { move: 0, to: 'g1' });
@@ -131,7 +131,7 @@ describe('changes-count', () => {
     expect(run.endChange(call, 2).brokenRules).toEqual([]);
   });
 
-  test('what cannot be done is in every configuration', () => {
+  test('an impossible change may return the current configuration', () => {
     const run = new HandWrittenShardRun().write(createConfig(1, '11111111', ['g1']));
     for (const one of [{ leave: ['g1'] }, { leave: ['g2'] }, change])
       run.endChange(run.change('k1', one), 1);
@@ -147,17 +147,17 @@ describe('only-the-change, in the directory', () => {
     return run.write(createConfig(2, owners)).brokenRules;
   };
 
-  test('a configuration that no open request explains is reported', () => {
+  test('reports a configuration that matches no pending change', () => {
     expect(write('31122233')).toEqual(['only-the-change']);
   });
 
-  test('it may make any one of the requested changes, or none', () => {
+  test('a configuration may make any one of the pending changes, or none', () => {
     expect(['21122233', '13122233', '11122233'].flatMap(write)).toEqual([]);
   });
 });
 
 describe('a directory with more clients than sessions', () => {
-  /** k1 sends its cas, and it comes out of the log. Then k2 writes another configuration 2. */
+  /** k1's cas is applied and gets `reply`. If that is `EXPIRED`, k2 writes its own version. */
   const race = (reply: object): HandWrittenShardRun => {
     const run = new HandWrittenShardRun().writeFirst();
     for (let i = 0; i < 21; i++) run.deliver(run.send('c1', 's1', 'RegisterClient', {}));
@@ -174,7 +174,7 @@ describe('a directory with more clients than sessions', () => {
     return run;
   };
 
-  test('a write in a forgotten session does not count, although it is in the log', () => {
+  test('a write in an expired session does not count, even though it is in the log', () => {
     expect(race(EXPIRED).brokenRules).toEqual([]);
   });
 

@@ -1,4 +1,4 @@
-/** That a group confirms a step of a move only when the step is safe in its log. */
+/** Checks that a group confirms a migration step only after committing it. */
 import type { EventOf } from '#harness';
 import type { Index } from '#lab3';
 import type { GroupId } from '../../../../../labs/lab5-sharding/types.ts';
@@ -9,12 +9,12 @@ import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
 
 const RULES = ['steps-after-commit'] as const;
 
-/** The form of a step in the log is free. But a group that applies nothing takes no step. */
+/** Programs choose their own log format, so this only checks that the group applied some entry. */
 export const commitRules = {
   rules: RULES,
   watch({ report }: RuleContext<typeof RULES>, facts: RunFacts): RunWatcher {
     const applied = new Map<GroupId, Index>();
-    /** By configuration: how far each group had applied its log when it was written. */
+    /** Each group's applied index when a configuration was written, by configuration number. */
     const before = new Map<number, ReadonlyMap<GroupId, Index>>();
     const recordEntry = ({ node, data }: EventOf<'probe'>): void => {
       const group = facts.groupOf(node);

@@ -1,4 +1,4 @@
-/** If the answers of a shard contradict each other, a step of a move is often to blame. */
+/** Adds migration steps to a proof, since they often explain a shard's inconsistent results. */
 import type { EventOf, Plain, TraceEvent } from '#harness';
 import type { Operation } from '#lab4';
 import { shardOf, type Shard } from '../../../../../labs/lab5-sharding/types.ts';
@@ -7,7 +7,7 @@ import { cite, formatMs } from '../../../../kit/values.ts';
 import { formatStep } from '../../story/labels.ts';
 import { parseStep, parseStepReply, type StepRequest } from '../../story/wire.ts';
 
-/** More rows than this hide the answers themselves. */
+/** Any more steps would crowd out the calls that show the violation. */
 const MAX_STEPS = 3;
 
 type Arrival = { readonly step: StepRequest; readonly evidence: Evidence };
@@ -23,7 +23,7 @@ export class StepEvidence {
   readonly #arrivals: Arrival[] = [];
   readonly #handovers: Handover[] = [];
   readonly #shards = new Map<number, Shard>();
-  /** The shard of the call that ends now. */
+  /** If the current event is a call's return, the shard of that call's key. */
   #shard: Shard | undefined;
   /** For a request without a clerk, only suspect steps are cited. */
   #isClerkCall = false;
@@ -81,7 +81,7 @@ export class StepEvidence {
     );
   }
 
-  /** Adds the last steps that have reached a group between the first event of a proof and now. */
+  /** Adds the shard's most recent steps to a proof, going no further back than its first event. */
   addTo(events: readonly Evidence[]): readonly Evidence[] {
     const since = Math.min(...events.map(({ at }) => at));
     const all = this.#arrivals.filter(

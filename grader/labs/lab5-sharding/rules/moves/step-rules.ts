@@ -1,4 +1,4 @@
-/** What the three steps of a move promise each other, as the network shows it. */
+/** Checks the migration protocol (freeze, install, delete) by watching its messages. */
 import type { Shard } from '../../../../../labs/lab5-sharding/types.ts';
 import { cite, findOwn } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
@@ -30,11 +30,11 @@ export const stepRules = {
 class StepRules extends RulesWithFacts<Context, RunFacts> {
   readonly #frozenFor = new Map<Shard, number>();
   readonly #deletesSinceFreeze = new Map<Shard, AnsweredStep>();
-  /** The newest configuration for which a shard has certainly arrived. */
+  /** For each shard, the newest configuration in which it is known to have reached its owner. */
   readonly #arrivedFor = new Map<Shard, number>();
-  /** Deliveries of a freeze whose shard had been deleted for the same configuration. */
+  /** The delivery IDs of freezes that arrived after their migration's delete. */
   readonly #lateFreezes = new Set<number>();
-  /** `shard num` of installs that have reached a server. */
+  /** The installs that have reached a server, as "shard num" strings. */
   readonly #installs = new Set<string>();
 
   checkStep(step: SentStep): void {
@@ -57,7 +57,7 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
     this.report('installed-before-deleted', from, text, [sent]);
   }
 
-  /** Why the map does not ask for this step. */
+  /** Explains how a step contradicts the shard map, if it does. */
   #findMapProblem({ method, args: { shard, num }, to }: SentStep): string | undefined {
     const { map } = this.facts;
     if (!map.configs[num]) return `Configuration ${num} is not in the directory.`;
@@ -109,7 +109,7 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
     if (reply.state !== null) {
       this.#deletesSinceFreeze.delete(shard);
       this.#frozenFor.set(shard, num);
-      // It had arrived here for an earlier configuration.
+      // The group has the data, so the shard's earlier migrations must have reached it.
       this.#recordArrival(shard, num - 1);
       if (!this.#lateFreezes.has(delivery)) return;
       const text =

@@ -6,7 +6,7 @@ const startMove = (): HandWrittenShardRun =>
   new HandWrittenShardRun().writeFirst().write(createConfig(2, '21122233'));
 
 describe('moves-by-the-map', () => {
-  test('a move that no configuration asks for is reported', () => {
+  test('reports a migration that is in no configuration', () => {
     const run = new HandWrittenShardRun().writeFirst();
     run.sendStep('g1', 'FreezeShard', 0, 2);
     expect(run.brokenRules).toEqual(['moves-by-the-map']);
@@ -16,13 +16,13 @@ describe('moves-by-the-map', () => {
     expect(other.violations[0]?.text).toContain('Configuration 2 does not move shard 1.');
   });
 
-  test('a step that goes to another group is reported', () => {
+  test('reports a step that is sent to the wrong group', () => {
     const run = startMove();
     run.sendStep('g3', 'InstallShard', 0, 2);
     expect(run.violations[0]?.text).toContain('Configuration 2 moves shard 0 from g1 to g2.');
   });
 
-  test('servers may take the steps, and repeat them when they are old', () => {
+  test('servers may send steps themselves, and may repeat old ones', () => {
     const run = startMove().moveShard(0, 2, 'g1', 'g2').write(createConfig(3, '11122233'));
     run.answerStep(run.sendStep('g1', 'FreezeShard', 0, 2, 'g2'), { ...OK, state: null });
     run.answerStep(run.sendStep('g2', 'InstallShard', 0, 2, 'g2'));
@@ -31,20 +31,20 @@ describe('moves-by-the-map', () => {
 });
 
 describe('installs-what-was-frozen', () => {
-  test('a new owner that begins without the data of the old one is reported', () => {
+  test('reports an empty install of a shard that had a previous owner', () => {
     const run = startMove().takeStep('g1', 'FreezeShard', 0, 2);
     run.sendInstall('g2', 0, 2, null);
     expect(run.brokenRules).toEqual(['installs-what-was-frozen']);
     expect(run.violations[0]).toMatchObject({ node: 'k1' });
   });
 
-  test('an install that comes after another may be empty', () => {
+  test('a repeated install may be empty', () => {
     const run = startMove().moveShard(0, 2, 'g1', 'g2');
     run.sendInstall('g2', 0, 2, null, 'k2');
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('the first owner of a shard begins with nothing', () => {
+  test("a shard's very first install may be empty", () => {
     const run = new HandWrittenShardRun().writeFirst();
     run.sendInstall('g1', 0, 1, null);
     expect(run.brokenRules).toEqual([]);
@@ -55,23 +55,23 @@ describe('handed-over-until-installed', () => {
   const repeatFreeze = (run: HandWrittenShardRun, reply: object): readonly string[] =>
     run.answerStep(run.sendStep('g1', 'FreezeShard', 0, 2, 'k2'), reply).brokenRules;
 
-  test('a group that has nothing to hand over before another has installed it is reported', () => {
+  test('reports a group that replies state: null before the shard is installed', () => {
     const run = startMove().takeStep('g1', 'FreezeShard', 0, 2);
     expect(repeatFreeze(run, { ...OK, state: null })).toEqual(['handed-over-until-installed']);
     expect(run.violations[0]).toMatchObject({ node: 'g1' });
   });
 
-  test('it may hand it over again, or not know yet', () => {
+  test('a group may return the state again, or reply unknown', () => {
     expect(repeatFreeze(startMove(), UNKNOWN)).toEqual([]);
     const run = startMove().takeStep('g1', 'FreezeShard', 0, 2);
     expect(repeatFreeze(run, { ...OK, state: {} })).toEqual([]);
   });
 
-  test('it is over when the new owner has installed it, or has handed it on', () => {
+  test('state: null is allowed once the new owner has installed or frozen the shard', () => {
     expect(repeatFreeze(startMove().moveShard(0, 2, 'g1', 'g2'), { ...OK, state: null })).toEqual(
       [],
     );
-    // The reply to the install was lost with the server that should have sent it.
+    // g2 never confirms the install, as if it had crashed before replying.
     const run = startMove().takeStep('g1', 'FreezeShard', 0, 2);
     run.sendStep('g2', 'InstallShard', 0, 2);
     run.write(createConfig(3, '31122233')).takeStep('g2', 'FreezeShard', 0, 3);
@@ -106,7 +106,7 @@ describe('installed-before-deleted', () => {
     expect(run.violations[0]).toMatchObject({ node: 'k1' });
   });
 
-  test('any answer to the install will do, also one that another controller got', () => {
+  test('accepts an install that was confirmed to a different controller', () => {
     const run = startMove().takeStep('g1', 'FreezeShard', 0, 2);
     run.answerStep(run.sendStep('g2', 'InstallShard', 0, 2, 'k2'));
     run.sendStep('g1', 'DeleteShard', 0, 2);
@@ -115,7 +115,7 @@ describe('installed-before-deleted', () => {
 });
 
 describe('old-steps-do-nothing', () => {
-  test('a freeze that comes after the delete, and gets a state, is reported', () => {
+  test('reports a group that returns a state for a freeze that arrived after the delete', () => {
     const run = startMove().moveShard(0, 2, 'g1', 'g2');
     run.answerStep(run.sendStep('g1', 'FreezeShard', 0, 2), { ...OK, state: {} });
     expect(run.brokenRules).toEqual(['old-steps-do-nothing']);

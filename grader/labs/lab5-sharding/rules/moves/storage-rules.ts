@@ -1,4 +1,4 @@
-/** What a group may keep of a shard that it has given away. */
+/** Checks that a group's snapshots don't keep the data of a shard that has migrated away. */
 import type { EventOf, Millis, Plain } from '#harness';
 import type { Operation } from '#lab4';
 import {
@@ -37,12 +37,15 @@ export const storageRules = {
 export const MAX_DELETE_TIME: Millis = 2000;
 
 class StorageRule extends RulesWithFacts<Context, RunFacts> {
-  /** Texts that no clerk was told: sessions, which may be kept, do not hold them. */
+  /**
+   * The shard of each written value. A value is dropped once it has been returned to a clerk,
+   * because a session may keep it as a saved result.
+   */
   readonly #texts = new Map<string, Shard>();
   readonly #applied = new Map<GroupId, number>();
-  /** By group and shard: up to which entry the group has deleted it. */
+  /** The log index by which a shard must have been deleted, keyed by group and shard. */
   readonly #deleted = new Map<string, number>();
-  /** By group and shard: the last migration step that the group confirmed. */
+  /** The last confirmed migration step, keyed by group and shard. */
   readonly #lastSteps = new Map<string, AnsweredStep>();
 
   recordWrite({ args }: EventOf<'invoke'>): void {
@@ -71,13 +74,16 @@ class StorageRule extends RulesWithFacts<Context, RunFacts> {
     if (method === 'InstallShard') this.#expectDelete(args);
     const place = `${group} ${args.shard}`;
     this.#lastSteps.set(place, answered);
-    // What is older is ignored, and answered with ok.
+    // A group replies ok to a stale step but ignores it.
     if (args.num !== this.facts.map.lastMoveOf(args.shard)?.num) return;
     if (method === 'DeleteShard') this.#deleted.set(place, this.#applied.get(group) ?? 0);
     if (method === 'InstallShard') this.#deleted.delete(place);
   }
 
-  /** Some time after its new owner has a shard, the old one should be rid of it. */
+  /**
+   * Requires the old copy to be gone `MAX_DELETE_TIME` after the install, even without a delete
+   * request.
+   */
   #expectDelete({ shard, num }: MoveArgs): void {
     this.context.after(MAX_DELETE_TIME, () => {
       const move = this.facts.map.lastMoveOf(shard);

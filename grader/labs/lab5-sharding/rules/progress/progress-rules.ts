@@ -1,4 +1,4 @@
-/** A store that does nothing loses nothing, and is of no use: these rules refuse it. */
+/** Liveness rules. Without them, a store that does nothing would pass. */
 import type { EventOf, Millis } from '#harness';
 import { formatOperation, parseClientRequest } from '#kit/lab4';
 import type { Operation, Outcome } from '#lab4';
@@ -55,9 +55,9 @@ export const progressRules = {
 };
 
 const MAX_TIME: Millis = 6000;
-/** Each request may first time out at an isolated server, so only a stuck program should fail. */
+/** Generous enough for every request to time out at an isolated server before it succeeds. */
 const MAX_MAJORITY_TIME: Millis = 30_000;
-/** A clerk may look at the map every 50 ms; some requests may be lost. */
+/** Allows a clerk to poll the directory every 50 ms, plus retries of lost requests. */
 const MAX_READS_PER_SECOND = 30;
 
 type Invocation = EventOf<'invoke'>;
@@ -69,9 +69,9 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly #overlaps = new OverlappingCalls();
   readonly obstacles = new Obstacles();
   readonly #open = new Map<number, Invocation>();
-  /** Changes of the map, and transactions. */
+  /** The call numbers of pending map changes and transactions. */
   readonly #others = new Set<number>();
-  /** When a clerk has asked for a configuration, within the last second. */
+  /** The directory requests of the last second, grouped by clerk and key. */
   readonly #reads = new Map<string, readonly EventOf<'send'>[]>();
 
   constructor(context: Context, facts: RunFacts) {
@@ -105,14 +105,14 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     );
   }
 
-  /** Overlapping calls are a failure only if they hold something up. Then they are its cause. */
+  /** Overlapping calls are reported only when another progress rule fails, as the likely cause. */
   #reportOverlap(): void {
     const overlap = this.#overlaps.findRecent(this.context.now());
     if (overlap) this.#reportStall('one-call-at-a-time', overlap);
   }
 
   #findOpenMove(shards: readonly Shard[]): ShardMove | undefined {
-    // Groups that only stand in take no steps.
+    // Part A's stand-in groups don't migrate shards.
     if (![...this.facts.roles.values()].some(({ role }) => role === 'server')) return undefined;
     const moves = shards.flatMap((shard) => this.facts.map.findOpenMove(shard) ?? []);
     return moves.toSorted((a, b) => a.num - b.num)[0];
@@ -153,7 +153,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       const called = cite(event, `starts ${asked}`);
       const move = this.#findOpenMove(shards);
       const stuck = move && this.stalls.describeMove(move);
-      // The client that waits is not to blame. Before step B3, only the rule below is checked.
+      // Blame the stalled migration, not the client. Before step B3, only the report below applies.
       if (stuck && rule !== 'changes-succeed')
         this.#reportStall('shards-arrive', {
           ...stuck,
@@ -195,7 +195,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 
-  /** The group that has had a shard, and has been up, since then. */
+  /** Returns the key's owner, if it has held the shard and been up the whole time since `since`. */
   #findReadyOwner({ key }: Operation, since: Millis): string | undefined {
     const { map, world } = this.facts;
     const move = map.lastMoveOf(shardOf(key));
@@ -211,7 +211,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
 
   expectArrival({ num, at, event }: ConfigWrite): void {
     const { map } = this.facts;
-    // Another configuration may stand by now, but this one still says who has the shard.
+    // A newer configuration excuses a late shard only if it moves that shard again.
     const findLate = (): ShardMove | undefined =>
       map
         .movesOf(num)

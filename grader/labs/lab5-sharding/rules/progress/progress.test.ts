@@ -6,14 +6,14 @@ const crashOf = (node: string, phase: 'begin' | 'end') =>
   ({ type: 'fault', id: 'f1', kind: 'crash', text: '', phase, nodes: [node] }) as const;
 
 describe('calls-succeed', () => {
-  test('a call that is open after 6 seconds of quiet is reported', () => {
+  test('reports a call that is still pending after 6 seconds without faults', () => {
     const run = startAll();
     run.call('c1', get('a'));
     expect(run.at(5999).brokenRules).toEqual([]);
     expect(run.at(6001).brokenRules).toEqual(['calls-succeed']);
   });
 
-  test('it may take longer while a group is down, and after a message was lost', () => {
+  test('a call may take longer while a group is down, or after a message is lost', () => {
     const down = startAll().crash('g1');
     down.call('c1', get('a'));
     expect(down.at(9000).brokenRules).toEqual([]);
@@ -24,7 +24,7 @@ describe('calls-succeed', () => {
     expect(lossy.at(9100).brokenRules).toEqual(['calls-succeed']);
   });
 
-  test('a controller that is down excuses nobody, if another was asked since', () => {
+  test('a crashed controller suspends the limit only until another one gets a change', () => {
     const run = startAll().emit(crashOf('k1', 'begin')).crash('k1');
     run.call('c1', get('a'));
     expect(run.at(7000).brokenRules).toEqual([]);
@@ -34,7 +34,7 @@ describe('calls-succeed', () => {
 });
 
 describe('changes-succeed, shards-arrive', () => {
-  /** g3 leaves, gives these shards away, and is switched off. Then a change takes long. */
+  /** g3 leaves, hands over these shards, and is shut down. The next change then never returns. */
   const switchOff = (...shards: readonly number[]): readonly string[] => {
     const run = startAll().write(createConfig(2, '11122212', ['g1', 'g2']));
     for (const shard of shards) run.moveShard(shard, 2, 'g3', shard === 6 ? 'g1' : 'g2');
@@ -42,7 +42,7 @@ describe('changes-succeed, shards-arrive', () => {
     return run.at(9000).brokenRules;
   };
 
-  test('a group that has left excuses nobody, unless it has not given away all its shards', () => {
+  test('shutting down a group that has left suspends the limit only if it still has shards', () => {
     expect(switchOff(6, 7)).toEqual(['changes-succeed']);
     expect(switchOff(6)).toEqual([]);
   });
@@ -75,7 +75,7 @@ describe('changes-succeed, shards-arrive', () => {
     expect(late.at(6100).brokenRules).toEqual([]);
   });
 
-  test('a change may be answered as soon as it stands, and old copies may be deleted later', () => {
+  test('a change may return as soon as it is written, before old copies are deleted', () => {
     const run = startAll();
     const change = run.change('k1', { move: 0, to: 'g2' });
     run.write(createConfig(2, '21122233')).endChange(change, 2);
@@ -91,12 +91,12 @@ describe('serves-meanwhile', () => {
     return run.wait(1000).end(call, UNKNOWN).brokenRules;
   };
 
-  test('a shard that stays is served while another one moves', () => {
+  test('other shards must stay available during a migration', () => {
     const run = startAll().write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);
     expect(fail(run, 'b')).toEqual(['serves-meanwhile']);
   });
 
-  test('the shard that moves may have to wait, and so may those of a group that is down', () => {
+  test('a shard may be unavailable while it moves, or while its group is down', () => {
     const run = startAll().write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);
     expect(fail(run, 'a')).toEqual([]);
     expect(fail(run.crash('g3'), 'h')).toEqual([]);
@@ -104,7 +104,7 @@ describe('serves-meanwhile', () => {
 });
 
 describe('asks-seldom', () => {
-  /** A clerk reads the map so often within a second. */
+  /** Has a clerk read the same configuration `times` times in one second. */
   const readMap = (times: number): readonly string[] => {
     const run = startAll();
     for (let i = 0; i < times; i++)
@@ -114,7 +114,7 @@ describe('asks-seldom', () => {
     return run.brokenRules;
   };
 
-  test('a clerk that asks for one configuration without a pause is reported', () => {
+  test('reports a clerk that polls for one configuration too often', () => {
     expect(readMap(40)).toEqual(['asks-seldom']);
   });
 
@@ -122,7 +122,7 @@ describe('asks-seldom', () => {
     expect(readMap(20)).toEqual([]);
   });
 
-  test('a clerk that was away reads all that it has missed', () => {
+  test('a clerk may read many different configurations at once to catch up', () => {
     const run = startAll();
     for (let i = 2; i < 60; i++)
       run.exchange(run.request('c1', 's1', get(`config/${i}`), `a ${i}`), ok(null));
@@ -130,8 +130,8 @@ describe('asks-seldom', () => {
   });
 });
 
-describe('a failure of progress names its cause', () => {
-  test('a client that waits for a shard is not blamed, but the move that has stopped', () => {
+describe('the cause of a progress violation', () => {
+  test('blames the stalled migration, not the client that is waiting for it', () => {
     const run = startAll();
     run.call('c1', get('a'));
     run.wait(100).write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);
@@ -164,7 +164,7 @@ describe('a failure of progress names its cause', () => {
     return run.brokenRules;
   };
 
-  test('two calls on one clerk are named if they break a rule, and allowed otherwise', () => {
+  test('overlapping calls on one clerk are reported only if they break another rule', () => {
     expect(overlap(40)[0]).toBe('one-call-at-a-time');
     expect(overlap(10)).toEqual([]);
   });

@@ -33,7 +33,7 @@ class RecoveryRules extends RulesWithFacts<Context, RunFacts> {
   readonly #installs = new Map<Shard, Install>();
   #hasTransactions = false;
 
-  /** Passes on no messages: they only matter for pending calls, which `calls-succeed` covers. */
+  /** Skips messages: they matter only for pending calls, which `calls-succeed` covers. */
   observe(event: TraceEvent): void {
     this.#quiet.observe(event);
     if (event.type === 'return' || event.type === 'crash') this.#monitor.observe(event);

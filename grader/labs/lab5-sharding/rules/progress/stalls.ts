@@ -1,4 +1,4 @@
-/** Describes how far a stalled migration has come. It explains violations, and detects none. */
+/** Describes how far a stalled migration got, to explain violations that other rules detect. */
 import type { EventOf, NodeId, TraceEvent } from '#harness';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import { cite, formatMs } from '../../../../kit/values.ts';

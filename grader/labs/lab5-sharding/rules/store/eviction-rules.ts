@@ -36,7 +36,7 @@ type SessionUse = {
 };
 
 class EvictionRule extends RulesWithFacts<Context, RunFacts> {
-  /** By delivery. */
+  /** Keyed by delivery ID. */
   readonly #uses = new Map<number, SessionUse>();
 
   recordRequest(received: EventOf<'deliver'>): void {

@@ -1,4 +1,4 @@
-/** Two calls at the same time on one clerk of Lab 4, as its requests to the directory show them. */
+/** Detects concurrent calls on one Lab 4 clerk by watching its requests to the directory. */
 import type { EventOf, Millis, NodeId } from '#harness';
 import { formatOperation, parseClientRequest } from '#kit/lab4';
 import type { Operation } from '#lab4';
@@ -11,19 +11,19 @@ type SentCall = {
   readonly event: EventOf<'send'>;
 };
 
-/** A request or two may still leave after their call has ended. */
+/** A clerk may still send one or two requests for a call that has ended. */
 const MIN_REPEATS = 3;
-/** An overlap that is older than this is not why something is stuck now. */
+/** An overlap older than this is unlikely to be the cause of a current stall. */
 const MAX_AGE: Millis = 3000;
 
 export class OverlappingCalls {
-  /** By session. */
+  /** Each session's latest call, by client ID. */
   readonly #newest = new Map<string, SentCall>();
-  /** By session and number: the first later call, and how often the old one was sent since. */
+  /** For each superseded call, the call that superseded it and the number of retries since. */
   readonly #overtaken = new Map<string, { readonly by: SentCall; count: number }>();
   #last: { readonly stall: Stall; readonly at: Millis } | undefined;
 
-  /** Takes in a request to the directory. */
+  /** Records a request to the directory. */
   observe(event: EventOf<'send'>): void {
     const { node, message, at } = event;
     const { session, operation } = parseClientRequest(message)?.args ?? {};
@@ -40,7 +40,7 @@ export class OverlappingCalls {
       this.#last = { stall: describe(node, call, overtaken.by), at };
   }
 
-  /** The last overlap, if its older call is still being repeated. */
+  /** Returns the last overlap, if its older call was retried recently. */
   findRecent(now: Millis): Stall | undefined {
     return this.#last && now - this.#last.at < MAX_AGE ? this.#last.stall : undefined;
   }

@@ -1,4 +1,4 @@
-/** The safety rules of Lab 3, for each group of servers: it is a cluster of its own. */
+/** Checks Lab 3's safety rules separately for each group, since each is its own Raft cluster. */
 import type { NodeId, TraceEvent } from '#harness';
 import { parseReply, parseRequest } from '#kit/lab3';
 import { raftRulesMonitor as kvRaftMonitor } from '#kit/lab4';
@@ -18,7 +18,7 @@ export const raftRulesMonitor: MonitorFactory = {
         const { node } = event;
         if (event.type === 'probe' && event.name === 'role') {
           const { servers = [] } = event.data as Partial<Extract<NodeRole, { role: 'server' }>>;
-          // The log of a single server is given.
+          // A single server uses a provided log instead of the student's Raft.
           if (servers.length <= 1) return;
           const known = servers.map((id) => groups.get(id)).find((one) => one !== undefined);
           groups.set(node, known ?? kvRaftMonitor.create(context));
@@ -29,7 +29,7 @@ export const raftRulesMonitor: MonitorFactory = {
   },
 };
 
-/** Groups and clients send each other much that Raft has nothing to do with. */
+/** Filters out messages that aren't part of Raft. All other events pass. */
 function isOfRaft(event: TraceEvent): boolean {
   if (event.type !== 'send' && event.type !== 'deliver') return true;
   return (parseRequest(event.message) ?? parseReply(event.message)) !== undefined;

@@ -24,7 +24,7 @@ class TwoClusters extends HandWrittenRun {
     this.emitDelivery(this.emitSend(to, from, answer, false));
   }
 
-  /** A server is elected for term 1 by one other, and says so. */
+  /** Elects `leader` for term 1 with the vote of `voter`, and sends a heartbeat. */
   elect(leader: NodeId, voter: NodeId): this {
     const last = { lastLogIndex: 0, lastLogTerm: 0 };
     const previous = { prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
@@ -42,7 +42,7 @@ class TwoClusters extends HandWrittenRun {
   }
 }
 
-test('two groups may have a leader each in one term, and one group must not have two', () => {
+test('allows one leader per group and term', () => {
   const run = new TwoClusters().elect('g1a', 'g1b').elect('g2a', 'g2b');
   expect(run.brokenRules).toEqual([]);
   expect(run.elect('g1c', 'g1b').brokenRules).toContain('raft/election-safety');

@@ -3,7 +3,7 @@ import { cas, get, HandWrittenShardRun, UNKNOWN } from '../hand-written-run.ts';
 
 const start = (): HandWrittenShardRun => new HandWrittenShardRun({ transactions: true });
 
-/** c1 writes a text, and then nothing. */
+/** c1 writes a key and then deletes it. */
 function writeAndRemove(): HandWrittenShardRun {
   const run = start();
   run.answer(run.transact('c1', cas(null, 'v', 'a')), null);
@@ -11,13 +11,13 @@ function writeAndRemove(): HandWrittenShardRun {
 }
 
 describe('transactions with values that are written twice', () => {
-  test('a key that was removed holds nothing, and may get its old value again', () => {
+  test('a deleted key reads as null, and may be set to its old value again', () => {
     const run = writeAndRemove();
     run.answer(run.transact('c2', cas(null, 'v', 'a')), null);
     expect(run.answer(run.transact('c2', get('a')), 'v').brokenRules).toEqual([]);
   });
 
-  test('a key that keeps its value is reported', () => {
+  test('reports a deleted key that still has its value', () => {
     const run = writeAndRemove();
     expect(run.answer(run.transact('c2', get('a')), 'v').brokenRules).toEqual(['tx/fresh-answers']);
   });
@@ -29,7 +29,7 @@ describe('transactions with values that are written twice', () => {
     expect(run.brokenRules).toEqual(['tx/aborted-writes-nothing']);
   });
 
-  test('after an unknown outcome, nothing is expected', () => {
+  test('stops checking after an unknown outcome', () => {
     const run = writeAndRemove();
     const call = run.transact('c1', cas(null, 'v', 'a'));
     run.wait(10_000).end(call, UNKNOWN);
@@ -43,7 +43,7 @@ describe('tx/decided-once', () => {
       .apply({ operation: cas(null, 'abort', 'decision/t1') }, ['s1'])
       .apply({ operation: cas(expected, 'commit', 'decision/t1') }, ['s1']).brokenRules;
 
-  test('a decision that replaces another is reported, and one that comes too late is not', () => {
+  test('reports an overwritten decision, but not a failed attempt to overwrite it', () => {
     expect(decide('abort')).toEqual(['tx/decided-once']);
     expect(decide(null)).toEqual([]);
   });
@@ -60,7 +60,7 @@ describe('tx/unlocks-its-keys', () => {
     return run.wait(7000).brokenRules.filter((rule) => rule.startsWith('tx/'));
   };
 
-  test('a client may tell the groups after it has been answered, but not much later', () => {
+  test('a client may send its decision after the transaction returns, within a limit', () => {
     expect(tellAfter(5000)).toEqual([]);
     expect(tellAfter(6100)).toEqual(['tx/unlocks-its-keys']);
   });

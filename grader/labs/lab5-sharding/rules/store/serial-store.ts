@@ -1,4 +1,4 @@
-/** While clients make one call after the other, a plain map says what each of them must find. */
+/** Checks results against a plain map, as long as no calls overlap. */
 import { formatKey, formatValue, valueAfter } from '#kit/lab4';
 import type { Key, Operation, Value } from '#lab4';
 import type { Evidence } from '../../../../kit/monitor.ts';
@@ -10,13 +10,13 @@ type Mismatch = {
 };
 type LastWrite = { readonly value: Value; readonly evidence: Evidence };
 
-/** Unlike the checker of transactions, it allows any operation and any value, even nothing. */
+/** Unlike the serializability checker, this supports appends, null and repeated values. */
 export class SerialStore {
   /** False once two calls have overlapped, or one has ended without an answer. */
   isExact = true;
   #isBusy = false;
   readonly #written = new Map<Key, LastWrite>();
-  /** What the last transaction would have written to a key, if it had not failed. */
+  /** The value that an aborted transaction tried to write to each key, until the next write. */
   readonly #refused = new Map<Key, LastWrite>();
 
   begin(): void {

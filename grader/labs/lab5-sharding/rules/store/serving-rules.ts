@@ -1,4 +1,4 @@
-/** Which requests a group executes, and which it refuses. */
+/** Checks that a group serves its own shards, and that a rejected request has no effect. */
 import type { EventOf, NodeId, TraceEvent } from '#harness';
 import { formatOperation, parseClientReply, parseClientRequest } from '#kit/lab4';
 import type { Operation } from '#lab4';
@@ -27,7 +27,7 @@ export const servingRules = {
   },
 };
 
-/** A shard that the only server of its group has installed, and that nobody has asked for since. */
+/** A single-server group that has installed a shard and hasn't been asked to freeze it since. */
 type Holder = {
   readonly server: NodeId;
   readonly group: GroupId;
@@ -36,9 +36,9 @@ type Holder = {
 
 class ServingRule extends RulesWithFacts<Context, RunFacts> {
   readonly #holders = new Map<Shard, Holder>();
-  /** The highest number that a step for the shard has had: what comes with a lower one is late. */
+  /** The highest configuration number in each shard's steps. A step with a lower one is stale. */
   readonly #newest = new Map<Shard, number>();
-  /** Requests that came to the holder of their shard, by delivery. */
+  /** The requests that reached their shard's holder, by delivery ID. */
   readonly #due = new Map<number, { readonly operation: Operation; readonly holder: Holder }>();
 
   recordStep({ method, args: { shard, num } }: SentStep): void {
@@ -50,7 +50,7 @@ class ServingRule extends RulesWithFacts<Context, RunFacts> {
     const { shard, num } = args;
     const role = this.facts.roles.get(server);
     if (method !== 'InstallShard' || reply.status !== 'ok' || role?.role !== 'server') return;
-    // Other servers of its group may be behind.
+    // Skip stale installs, and replicated groups, in which some servers may lag behind.
     if (role.servers.length > 1 || num < (this.#newest.get(shard) ?? 0)) return;
     this.#holders.set(shard, { server, group: role.group, installed: event });
   }
@@ -78,7 +78,7 @@ class ServingRule extends RulesWithFacts<Context, RunFacts> {
     const { operation, holder } = due;
     const shard = shardOf(operation.key);
     const owner = this.facts.map.newest.shards[shard];
-    // A group may stop as soon as it learns that the shard is given to another.
+    // A group may stop serving a shard as soon as it learns that the shard has been reassigned.
     if (this.#holders.get(shard) !== holder || (owner ?? holder.group) !== holder.group) return;
     const text =
       `${node} replied wrong-group to ${formatOperation(operation)}, but it has installed ` +
@@ -90,17 +90,17 @@ class ServingRule extends RulesWithFacts<Context, RunFacts> {
   }
 }
 
-/** A single write that was refused: whoever finds its text finds what was never done. */
+/** A request sent with `ask`. If it's a write that gets rejected, its value must never be read. */
 type Refusal = { readonly server: NodeId; readonly operation: Operation };
 
 class RefusalRule extends Rules<Context> {
   readonly #asks = new Map<number, Refusal>();
-  /** By written value: the latest reply to its request. */
+  /** The latest reply to each write, keyed by the written value. */
   readonly #replies = new Map<string, EventOf<'send'>>();
-  /** By delivery: the value that the request writes. */
+  /** The value that each request writes, by delivery ID. */
   readonly #delivered = new Map<number, string>();
   readonly #refusals = new Map<string, Refusal>();
-  /** How often a write has reached a server: a copy of it may be executed. */
+  /** How many times each write was delivered. If one copy is rejected, another may be executed. */
   readonly #arrivals = new Map<string, number>();
 
   observe(event: TraceEvent): void {

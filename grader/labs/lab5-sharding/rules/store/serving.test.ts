@@ -17,34 +17,34 @@ describe('serves-its-shards', () => {
   const refuse = (run: HandWrittenShardRun): readonly string[] =>
     run.exchange(run.request('c1', 'g1', get('a')), WRONG_GROUP).brokenRules;
 
-  test('a group that refuses a shard that it has installed is reported', () => {
+  test('reports a group that rejects a request for a shard that it has installed', () => {
     const run = startServing();
     expect(refuse(run)).toEqual(['serves-its-shards']);
     expect(run.violations[0]).toMatchObject({ node: 'g1' });
   });
 
-  test('it may refuse from when a freeze is on its way, or the map gives the shard away', () => {
+  test('a group may reject requests once a freeze is sent or the shard is reassigned', () => {
     const frozen = startServing().write(createConfig(2, '21122233'));
     frozen.send('k1', 'g1', 'FreezeShard', { shard: 0, num: 2 });
     expect(refuse(frozen)).toEqual([]);
     expect(refuse(startServing().write(createConfig(2, '21122233')))).toEqual([]);
   });
 
-  test('a request that came before the shard may be refused after it', () => {
+  test('a request that arrived before the install may be rejected after it', () => {
     const run = new HandWrittenShardRun().writeFirst();
     const early = run.deliver(run.request('c1', 'g1', get('a')));
     run.takeStep('g1', 'InstallShard', 0, 1).reply(early, WRONG_GROUP);
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('an old install is answered with ok, and installs nothing', () => {
+  test('confirming a stale install does not oblige a group to serve the shard', () => {
     const run = startServing().write(createConfig(2, '21122233')).moveShard(0, 2, 'g1', 'g2');
     expect(refuse(run.takeStep('g1', 'InstallShard', 0, 1))).toEqual([]);
   });
 });
 
 describe('refused-is-final', () => {
-  /** A client is refused, and then the shard comes, and somebody reads it. */
+  /** g1 rejects a write and then installs the shard. A later read returns `found`. */
   function findAfterRefusal(copies: number, found: string | null): readonly string[] {
     const run = new HandWrittenShardRun().writeFirst();
     const call = run.ask('c1', 'g1', append('v1.', 'a'));
@@ -57,21 +57,21 @@ describe('refused-is-final', () => {
       .brokenRules;
   }
 
-  test('a write that was refused, and is found later, is reported', () => {
+  test('reports a rejected write whose value is read later', () => {
     expect(findAfterRefusal(1, 'v1.')).toEqual(['refused-is-final']);
   });
 
-  test('it stands in the log, and has no effect', () => {
+  test('a rejected write may be in the log if it has no effect', () => {
     expect(findAfterRefusal(1, null)).toEqual([]);
   });
 
-  test('another copy of it may be executed', () => {
+  test('a duplicate of a rejected write may be executed', () => {
     expect(findAfterRefusal(2, 'v1.')).toEqual([]);
   });
 });
 
 describe('keeps-sessions', () => {
-  /** A client registers, and is told at its first call that its session is forgotten. */
+  /** Registers this many clients, then replies session-expired to the first one's first call. */
   function expireAfter(registrations: number): readonly string[] {
     const run = startServing();
     for (let i = 1; i <= registrations; i++) {
@@ -82,18 +82,18 @@ describe('keeps-sessions', () => {
     return run.exchange(request, { status: 'session-expired' }).brokenRules;
   }
 
-  test('a session that is forgotten among 20 is reported, and not among 21', () => {
+  test('a shard may evict one of 21 sessions, but not one of 20', () => {
     expect(expireAfter(20)).toEqual(['keeps-sessions', 'keeps-recent-sessions']);
     expect(expireAfter(21)).toEqual([]);
   });
 
-  test('a name that no group has given may be unknown', () => {
+  test('a client ID that was never assigned may get session-expired', () => {
     expect(expireAfter(0)).toEqual([]);
   });
 });
 
 describe('gives-name-once', () => {
-  /** Two groups register a client, each with a shard, and give these names. */
+  /** Has g1 and g2 each register a client, with the given shards and client IDs. */
   function register(shards: readonly [number, number], names: readonly [string, string]) {
     const run = startServing();
     for (const i of [0, 1] as const) {
@@ -105,12 +105,12 @@ describe('gives-name-once', () => {
     return run.brokenRules;
   }
 
-  test('a name that a second client of the shard gets is reported', () => {
+  test('reports two clients of one shard that get the same ID', () => {
     expect(register([0, 0], ['7', '7'])).toEqual(['gives-name-once']);
     expect(register([0, 0], ['7', '8'])).toEqual([]);
   });
 
-  test('clients of two shards may have one name', () => {
+  test('clients of different shards may have the same ID', () => {
     expect(register([0, 3], ['7', '7'])).toEqual([]);
   });
 });
@@ -120,7 +120,7 @@ describe('keeps-nothing', () => {
     run.save('g1', { snapshot: { lastIncludedIndex: index, lastIncludedTerm: 1, data } as never })
       .brokenRules;
 
-  /** Shard 0 holds v1., and goes to g2. */
+  /** Writes v1 to shard 0, then moves the shard to g2. */
   function moveAway(): HandWrittenShardRun {
     const run = startServing();
     run.call('c1', put('v1.', 'a'));
@@ -133,7 +133,7 @@ describe('keeps-nothing', () => {
     expect(run.violations[0]).toMatchObject({ node: 'g1' });
   });
 
-  test('a shard that nobody has deleted is reported 2 seconds after it has arrived', () => {
+  test('reports an old copy that remains 2 seconds after the install', () => {
     const run = startServing();
     run.call('c1', put('v1.', 'a'));
     run.write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);
@@ -145,7 +145,7 @@ describe('keeps-nothing', () => {
     ]);
   });
 
-  test('numbers may stay, and so may the answers that clerks were given', () => {
+  test('a group may keep configuration numbers, and results that clerks have received', () => {
     expect(saveAfterDelete(moveAway(), { 0: { num: 2, state: null } })).toEqual([]);
     const run = moveAway();
     run.end(run.call('c2', get('a')), ok('v1.'));
@@ -153,7 +153,7 @@ describe('keeps-nothing', () => {
     expect(saveAfterDelete(run, { sessions: [{ answer: 'v1.' }] })).not.toContain('keeps-nothing');
   });
 
-  test('a snapshot of the time before the delete may still hold it', () => {
+  test('a snapshot from before the delete may still contain the shard', () => {
     const run = startServing();
     run.call('c1', put('v1.', 'a'));
     run.apply({ step: 'delete' }, ['g1']).write(createConfig(2, '21122233'));
@@ -161,7 +161,7 @@ describe('keeps-nothing', () => {
     expect(saveAfterDelete(run, { a: 'v1.' }, 1)).toEqual([]);
   });
 
-  test('an old delete is ignored, and the shard stays', () => {
+  test('a stale delete does not require a group to discard the shard', () => {
     const run = moveAway().write(createConfig(3, '11122233')).moveShard(0, 3, 'g2', 'g1');
     run.takeStep('g1', 'DeleteShard', 0, 2);
     expect(saveAfterDelete(run, { a: 'v1.' })).toEqual([]);

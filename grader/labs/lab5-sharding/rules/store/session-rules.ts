@@ -1,4 +1,4 @@
-/** That a shard takes its sessions along, and that each of them belongs to one client. */
+/** Checks that sessions migrate with their shard, and that client IDs are unique within a shard. */
 import type { EventOf, Plain, RpcMessage } from '#harness';
 import { formatOperation, parseClientReply, parseClientRequest } from '#kit/lab4';
 import type { ClientRequestArgs } from '#lab4';
@@ -25,18 +25,18 @@ export const sessionRules = {
   },
 };
 
-/** Of so many sessions, a shard forgets none. */
+/** A shard must keep at least this many sessions. */
 export const MIN_KEPT_SESSIONS = 20;
 
 type Registration = { readonly call: number; readonly proof: Evidence };
 
 class SessionRule extends RulesWithFacts<Context, RunFacts> {
-  /** Requests by their calls: of registrations the shard, of others what a client asks. */
+  /** The shard of each registration, and the arguments of each client request, by call number. */
   readonly #registering = new Map<number, Shard>();
   readonly #requests = new Map<number, ClientRequestArgs>();
-  /** How many sessions a shard may have had: each request may have opened one. */
+  /** An upper bound on each shard's sessions: every delivered registration may have opened one. */
   readonly #opened = new Map<Shard, number>();
-  /** The registration that a name was the answer to, by shard and name. */
+  /** The registration that received each client ID, keyed by shard and ID. */
   readonly #names = new Map<string, Registration>();
 
   recordRequest({ node, message }: EventOf<'deliver'>): void {
@@ -49,7 +49,7 @@ class SessionRule extends RulesWithFacts<Context, RunFacts> {
     this.#opened.set(shard, (this.#opened.get(shard) ?? 0) + 1);
   }
 
-  /** A registration may have several answers, if it comes several times. */
+  /** Duplicates of a single registration may get the same ID, or different ones. */
   #checkName(event: EventOf<'send'>, call: number, shard: Shard, name: string): void {
     const { node, to } = event;
     const id = `${shard} ${name}`;

@@ -12,7 +12,7 @@ import {
 } from '../hand-written-run.ts';
 import { toSession } from '../../../lab4-kv/rules/hand-written-run.ts';
 
-/** A call of a clerk from its begin to its end, at a group of one server. */
+/** Emits all the events of a successful clerk call to a single-server group. */
 function complete(
   run: HandWrittenShardRun,
   client: string,
@@ -28,10 +28,10 @@ function complete(
   return run.end(call, ok(answer));
 }
 
-describe('the rules of Lab 4, over several groups', () => {
+describe("Lab 4's rules across several groups", () => {
   const start = (): HandWrittenShardRun => new HandWrittenShardRun().writeFirst();
 
-  test('all groups together are one store', () => {
+  test('the groups must behave like a single store', () => {
     const run = complete(start(), 'c1', 'g1', append('v1.', 'a'), null, 'x 1');
     complete(run, 'c2', 'g2', append('v2.', 'a'), null, 'y 1');
     expect(run.brokenRules).toEqual(['no-lost-update']);
@@ -45,7 +45,7 @@ describe('the rules of Lab 4, over several groups', () => {
     expect(run.violations).toMatchObject([{ rule: 'fresh-answers', node: 'g2' }]);
   });
 
-  test('the steps of this shard between two answers that contradict each other are named', () => {
+  test("the proof lists the shard's migration steps between two inconsistent results", () => {
     const run = complete(start(), 'c1', 'g1', append('v1.', 'a'), null, 'x 1');
     run.write(createConfig(2, '21122233')).moveShard(0, 2, 'g1', 'g2');
     complete(run, 'c2', 'g2', append('v2.', 'a'), null, 'y 1');
@@ -71,7 +71,7 @@ describe('the rules of Lab 4, over several groups', () => {
     expect(violation?.proof.map(({ event }) => event)).toContain(nameEvent(applied));
   });
 
-  test('sessions of two shards may have one name, and those of one shard must not', () => {
+  test('client IDs must be unique within a shard, but not across shards', () => {
     const run = complete(start(), 'c1', 'g1', put('v1.', 'a'), null, 'x 1');
     complete(run, 'c2', 'g1', put('v2.', 'b'), null, 'x 1');
     expect(run.brokenRules).toEqual([]);
@@ -80,7 +80,7 @@ describe('the rules of Lab 4, over several groups', () => {
     expect(run.violations[0]?.text).toContain('as client x of shard 0, sequence number 1');
   });
 
-  test('two groups have two logs: at one index, their copies may differ', () => {
+  test('replicas in different groups may differ at the same index', () => {
     const run = start();
     run.probe('g1', 'apply', { index: 1, command: 'x' }).peek('g1', 'v1.', 'a');
     run.probe('g2', 'apply', { index: 1, command: 'x' }).peek('g2', null, 'a');
@@ -89,7 +89,7 @@ describe('the rules of Lab 4, over several groups', () => {
     expect(run.brokenRules).toEqual(['replicas-agree']);
   });
 
-  test('a retry may be answered by the new owner from the sessions that came along', () => {
+  test('the new owner may answer a retry from a migrated session', () => {
     const run = start();
     const operation = append('v1.', 'a');
     const call = run.call('c1', operation);
@@ -99,7 +99,7 @@ describe('the rules of Lab 4, over several groups', () => {
     expect(run.brokenRules).toEqual([]);
   });
 
-  test('what is said to the directory concerns no shard', () => {
+  test('ignores requests to the directory', () => {
     const run = start();
     const change = put('{}', 'config/9');
     for (const from of ['k1', 'k2']) run.exchange(run.request(from, 's1', change, 'x 1'), ok(null));
@@ -111,7 +111,7 @@ describe('wire-format', () => {
   const start = (): HandWrittenShardRun => new HandWrittenShardRun().writeFirst();
   const step = { shard: 0, num: 1 };
 
-  test('a step without its shard, its number or a state is reported', () => {
+  test('reports a request with a missing or invalid shard, num or state', () => {
     for (const [method, args] of [
       ['FreezeShard', { num: 1 }],
       ['FreezeShard', { shard: 8, num: 1 }],
@@ -133,7 +133,7 @@ describe('wire-format', () => {
     }
   });
 
-  test('other fields may be there, and a group may refuse', () => {
+  test('allows extra fields and wrong-group replies', () => {
     const run = start();
     run.send('k1', 'g1', 'InstallShard', { ...step, state: null, from: 'k1' });
     run.exchange(run.request('c1', 'g2', get('a')), { status: 'wrong-group' });

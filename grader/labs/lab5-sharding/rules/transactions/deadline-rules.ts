@@ -1,4 +1,4 @@
-/** When a clerk ends a transaction: the rules of Lab 4 for its calls hold for it as well. */
+/** Applies Lab 4's rules about a call's deadline and outcome to transactions. */
 import type { Plain, TraceEvent } from '#harness';
 import { clerkRules, createKvMonitor } from '#kit/lab4';
 import type { MonitorFactory } from '../../../../kit/monitor.ts';
@@ -31,7 +31,7 @@ export const deadlineMonitor: MonitorFactory = {
   },
 };
 
-/** A transaction as a call of its first operation, and a call as something else. */
+/** Presents a transaction as a call of its first operation, and hides ordinary calls. */
 function toCall(event: TraceEvent): TraceEvent {
   if (event.type !== 'invoke') return event;
   if (event.method === 'call') return { ...event, method: 'single call' };

@@ -1,4 +1,4 @@
-/** That groups are told nothing else than the directory says. */
+/** Checks that decisions never change, and that those sent to groups match the directory. */
 import type { EventOf, Plain, TraceEvent } from '#harness';
 import { formatValue } from '#kit/lab4';
 import { decisionKey } from '../../../../../labs/lab5-sharding/types.ts';
@@ -21,8 +21,9 @@ export const decisionMonitor: MonitorFactory = {
 };
 
 /**
- * Before step D2, nobody needs the directory, so its rules are off. But if a program uses it, and
- * contradicts it, that is the cause of what these other rules find.
+ * Adds a likely cause to another monitor's reports. The decision rules are off before step D2,
+ * which is the first to need the directory. But if a program records a decision there and then
+ * contradicts it, that explains later violations.
  */
 export const explainByDecisions = (other: MonitorFactory): MonitorFactory => ({
   rules: other.rules,
@@ -68,8 +69,8 @@ class DecisionMonitor extends Rules<RuleContext<typeof RULES>> implements Monito
   }
 
   /**
-   * A client that gives up may say so before anybody has decided: it will not commit any more. So
-   * an abort is wrong only if the directory says `commit`.
+   * A client that gives up may send an abort without recording a decision, since it will never
+   * commit. An abort is therefore wrong only if the directory says `commit`.
    */
   #checkMessage(event: EventOf<'send'>): void {
     const { node, to, message } = event;

@@ -1,4 +1,4 @@
-/** Why no order explains some transactions. Every sentence is true of the calls. */
+/** Explains why a history isn't strictly serializable, claiming only what its calls prove. */
 import type { Dependency, Millis, Transaction, TransactionError } from '#harness';
 import { formatKey, formatValue } from '#kit/lab4';
 import type { Key, Value } from '#lab4';
@@ -13,14 +13,14 @@ export const TRANSACTION_RULES = [
   'tx/fresh-answers',
 ] as const;
 
-/** When a client called, and when it was answered. */
+/** When a transaction started and when it returned. */
 export type Times = { readonly at: Millis; readonly endedAt?: Millis };
 export type History = ReadonlyMap<Transaction, Times>;
 
 export type Explanation = {
   readonly rule: (typeof TRANSACTION_RULES)[number];
   readonly text: string;
-  /** They prove it. */
+  /** The transactions that prove the violation. */
   readonly transactions: readonly Transaction[];
 };
 
@@ -52,7 +52,7 @@ export function explainError(error: TransactionError, history: History): Explana
   return { rule: 'tx/no-lost-update', text, transactions: error.writers };
 }
 
-/** `c1`, or `c1 (at 431 ms)` if two transactions of c1 are spoken of. */
+/** Names transactions by client, as `c1`, or as `c1 (at 431 ms)` if that would be ambiguous. */
 function createNamer(all: readonly Transaction[], history: History): (one: Transaction) => string {
   const areClear = new Set(all.map(({ client }) => client)).size === new Set(all).size;
   return (one) =>
@@ -84,7 +84,7 @@ function describeDependency(
     : `${earlier} found ${found}, which ${later} replaced`;
 }
 
-/** Somebody has found the new value of a key, and later somebody finds the old one again. */
+/** Detects a read of a key's old value after an earlier read had already seen the new one. */
 function findReturnedValue(
   cycle: readonly Dependency[],
   history: History,

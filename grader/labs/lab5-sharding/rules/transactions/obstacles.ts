@@ -21,15 +21,15 @@ function parseLockMessage(message: Plain): LockMessage | undefined {
 }
 
 /**
- * What other clients have put in the way of a client's transactions: two wrong clerks can break one
- * rule in the same way, and differ in what they ignore.
+ * Tracks the locks and aborts that each client's transactions run into. Reports cite them, because
+ * two buggy clerks can break a rule in the same way and differ only in which of these they ignore.
  */
 export class Obstacles {
-  /** By client and server: the last answer, if it was that a key is locked. */
+  /** The latest prepare reply for each client and server, if it was `locked`. */
   readonly #locks = new Map<string, KnownLock>();
   /** The client that first locked keys for each transaction. */
   readonly #owners = new Map<string, NodeId>();
-  /** By client: the last request to abort a transaction of it, whoever made that. */
+  /** The latest request, from any node, to abort one of each client's transactions. */
   readonly #aborts = new Map<string, Evidence>();
 
   observe(event: TraceEvent): void {
@@ -59,12 +59,12 @@ export class Obstacles {
     this.#aborts.set(owner, cite(event, `asks the directory to abort transaction ${name}`));
   }
 
-  /** The locks of others that a client knew of, and that no later answer has lifted. */
+  /** Cites the `locked` replies to a client that no later reply has superseded. */
   findLocks(of: NodeId, since: Millis): Evidence[] {
     return this.#locksAgainst(of, since).map(({ evidence }) => evidence);
   }
 
-  /** The same, and what those others wait for in their turn. */
+  /** Like `findLocks`, but also cites the locks that the holders are waiting for. */
   findWaits(of: NodeId, since: Millis): Evidence[] {
     const own = this.#locksAgainst(of, since);
     const holders = new Set(own.map(({ by }) => this.#owners.get(by)));

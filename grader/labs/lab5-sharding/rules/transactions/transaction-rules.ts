@@ -1,6 +1,6 @@
 /**
- * Strict serializability: at each answer, is there still an order of all transactions that explains
- * everything? Only if there is none, a rule is looked for that says what went wrong.
+ * Checks that the history is still strictly serializable whenever a transaction returns. The
+ * specific rules only explain a violation after it has been found.
  */
 import { TransactionChecker, type EventOf, type NodeId, type Transaction } from '#harness';
 import type { Operation, Value } from '#lab4';
@@ -18,8 +18,8 @@ import { SerialStore } from '../store/serial-store.ts';
 type Context = RuleContext<typeof TRANSACTION_RULES>;
 
 /**
- * Only part D has it. If calls overlap there, clients write nothing but by `cas` and `put`, and
- * each writes another value.
+ * Used only in Part D. If a scenario's calls overlap, it must write only with `cas` and `put`, and
+ * never write the same value to a key twice.
  */
 export const transactionMonitor: MonitorFactory = {
   rules: TRANSACTION_RULES,
@@ -29,13 +29,13 @@ export const transactionMonitor: MonitorFactory = {
 class TransactionMonitor extends Rules<Context> implements Monitor {
   readonly #checker = new TransactionChecker();
   readonly #obstacles = new Obstacles();
-  /** The clients of part D: others also write what this checker does not know. */
+  /** Part D's clients. Other clients may make writes that the checker doesn't support. */
   readonly #clients = new Set<NodeId>();
   readonly #serial = new SerialStore();
   readonly #operations = new Map<number, readonly Operation[]>();
-  /** Key and value of each write. */
+  /** The key-value pairs written so far. */
   readonly #versions = new Set<string>();
-  /** Whether each value so far tells who has written it: the checker relies on that. */
+  /** Whether each value so far identifies its writer, as the checker requires. */
   #areValuesDistinct = true;
   readonly #open = new Map<number, Transaction>();
   readonly #history = new Map<Transaction, Times>();
@@ -54,7 +54,7 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
     if (role.role === 'client' && role.transactions) this.#clients.add(node);
   }
 
-  /** A call of a clerk is a transaction with one operation. */
+  /** Treats an ordinary call as a transaction with one operation. */
   #observeCall(event: EventOf<'invoke'>): void {
     const { node, method, call, args, at } = event;
     if (!this.#clients.has(node) || (method !== 'transact' && method !== 'call')) return;
@@ -107,7 +107,7 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
     if (!error) return;
     const { rule, text, transactions } = explainError(error, this.#history);
     const inOrder = transactions.toSorted((a, b) => this.#placeOf(a) - this.#placeOf(b));
-    // The locks that the last client ignored.
+    // The locks that this client was told about but ignored.
     const locks = this.#obstacles.findLocks(node, this.#history.get(one)?.at ?? at);
     this.report(rule, node, text, [
       ...(rule === 'tx/no-lost-update' ? locks : []),
@@ -135,12 +135,12 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
 
 function toTransactionOperation(operation: Operation): TransactionOperation {
   if (operation.op === 'get' || operation.op === 'cas') return operation;
-  // A put is a cas that expects whatever it finds. That is filled in when it is answered.
+  // Model a put as a cas that always succeeds. `expected` is filled in when the put returns.
   if (operation.op === 'put') return { ...operation, op: 'cas' } as TransactionOperation;
   throw new Error(`a story with transactions calls ${operation.op}, which no rule can judge`);
 }
 
-/** What was found, by a transaction or by a call. */
+/** Returns the results of a successful transaction or call. */
 function parseAnswers(value: unknown): readonly Value[] | undefined {
   const { status, answers, answer } = (value ?? {}) as {
     readonly status?: string;

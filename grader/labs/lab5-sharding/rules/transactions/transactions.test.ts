@@ -7,17 +7,17 @@ const readBoth = [get('a'), get('b')];
 
 const startRun = (): HandWrittenShardRun => new HandWrittenShardRun({ transactions: true });
 
-/** c1 has written both keys, and knows it. */
+/** Starts a run in which c1 has successfully written both keys. */
 function startWritten(): HandWrittenShardRun {
   const run = startRun();
   return run.answer(run.transact('c1', ...writeBoth), null, null);
 }
 
-describe('one order of transactions', () => {
-  test('somebody who finds one value of a transaction finds the others, too', () => {
+describe('strict serializability', () => {
+  test("a reader that sees one of a transaction's writes must see them all", () => {
     const find = (...answers: readonly [string, string | null]): HandWrittenShardRun => {
       const run = startRun();
-      // Only the values that others find can tell how this one ended.
+      // This transaction never returns, so only other clients' reads reveal its outcome.
       run.transact('c1', ...writeBoth);
       return run.answer(run.transact('c2', ...readBoth), ...answers);
     };
@@ -29,7 +29,7 @@ describe('one order of transactions', () => {
     );
   });
 
-  test('what was confirmed is found by those who begin later, and perhaps by others', () => {
+  test('later reads must see a confirmed write, but concurrent reads need not', () => {
     const late = startWritten();
     late.answer(late.transact('c2', ...readBoth), null, null);
     expect(late.brokenRules).toEqual(['tx/fresh-answers']);
@@ -46,7 +46,7 @@ describe('one order of transactions', () => {
     expect(run.brokenRules).toEqual(['tx/fresh-answers']);
   });
 
-  test('two writes that have replaced one value are reported', () => {
+  test('reports two writes that replaced the same value', () => {
     const run = startWritten();
     run.answer(run.transact('c2', cas(null, 'v3.', 'a')), null);
     expect(run.brokenRules).toEqual(['tx/no-lost-update']);
@@ -66,7 +66,7 @@ describe('one order of transactions', () => {
     expect(run.brokenRules).toEqual(['tx/nothing-invented']);
   });
 
-  test('an old value that comes back is reported as such', () => {
+  test('reports an overwritten value that reappears', () => {
     const run = startWritten();
     run.answer(run.transact('c1', cas('v1.', 'v3.', 'a')), 'v1.');
     run.answer(run.transact('c2', ...readBoth), 'v3.', 'v2.');
@@ -91,12 +91,12 @@ describe('tx/decided-before-told', () => {
     expect(tell('abort', true)).toEqual(['tx/decided-before-told']);
   });
 
-  test('a client that gives up may say so without a decision, but not against one', () => {
+  test('a client may abort without a decision, but not after a decision to commit', () => {
     expect(tell(undefined, false)).toEqual([]);
     expect(tell('commit', false)).toEqual(['tx/decided-before-told']);
   });
 
-  test('the directory does not execute a request that arrives after a later one', () => {
+  test('the directory ignores a request with an outdated sequence number', () => {
     const run = startRun();
     const decide = (decision: string, sequenceNum: number): unknown => {
       const operation = cas(null, decision, decisionKey('c1#1'));
@@ -110,8 +110,8 @@ describe('tx/decided-before-told', () => {
   });
 });
 
-describe('the end of a transaction', () => {
-  test('it ends with unknown only when its time is over', () => {
+describe('transaction deadlines', () => {
+  test('a transaction may return unknown only at its deadline', () => {
     const early = startRun();
     early.end(early.transact('c1', ...readBoth), UNKNOWN);
     expect(early.brokenRules).toEqual(['tx/honest-outcome']);
@@ -120,7 +120,6 @@ describe('the end of a transaction', () => {
     expect(late.wait(10_000).end(read, UNKNOWN).brokenRules).toEqual([]);
   });
 
-  /** All groups have their shards. */
   test('two clients that wait for each other are both in the proof', () => {
     const run = startRun().installFirst();
     run.transact('c1', ...readBoth);
@@ -139,7 +138,7 @@ describe('the end of a transaction', () => {
     ]);
   });
 
-  test('it ends by its deadline, and on a calm network after 6 seconds', () => {
+  test('a transaction must end by its deadline, and within 6 seconds if nothing fails', () => {
     const run = startRun().installFirst();
     run.transact('c1', ...readBoth);
     expect(run.at(5900).brokenRules).toEqual([]);

@@ -1,4 +1,4 @@
-/** That the functions of a program return what types.ts defines. */
+/** Checks that a program's functions return the types defined in types.ts. */
 import { isValue, kvResultForms } from '#kit/lab4';
 import { createResultMonitor } from '../../../../kit/result-forms.ts';
 import { isFields } from '../../../../kit/values.ts';

@@ -1,4 +1,4 @@
-/** That the nodes of a sharded store send and save what types.ts defines. */
+/** Checks that nodes send and save data in the formats defined in types.ts. */
 import type { Plain, RpcMessage, TraceEvent } from '#harness';
 import { kit as kvKit, wireMonitor as kvWireMonitor } from '#kit/lab4';
 import { SHARDS } from '../../../../../labs/lab5-sharding/types.ts';
@@ -29,7 +29,7 @@ function findStepReplyError(method: string, reply: Plain): string | undefined {
   return hasState ? undefined : 'the state of the shard, or null';
 }
 
-/** Part D. What should stand in a message about a transaction, if it does not. */
+/** Part D: describes what a malformed transaction request lacks. */
 function findTransactionError(method: string, args: Plain): string | undefined {
   const { shard, id, operations, commit } = isFields(args) ? args : {};
   if (!isShard(shard)) return `a shard from 0 to ${SHARDS - 1}`;
@@ -38,7 +38,7 @@ function findTransactionError(method: string, args: Plain): string | undefined {
   return Array.isArray(operations) ? undefined : 'operations';
 }
 
-/** What should stand in a message, if it does not. Others than these are as in Lab 4. */
+/** Describes what a malformed Lab 5 message lacks. Lab 4's monitor checks the other messages. */
 function findError({ kind, method, ...rest }: RpcMessage): string | undefined {
   if ((method === 'PrepareTransaction' || method === 'DecideTransaction') && 'args' in rest)
     return findTransactionError(method, rest.args);
@@ -50,7 +50,7 @@ function findError({ kind, method, ...rest }: RpcMessage): string | undefined {
     : findStepReplyError(method, (rest as { readonly reply: Plain }).reply);
 }
 
-/** What a clerk may be told here, and not in Lab 4. */
+/** Whether a message is a `wrong-group` reply, which Lab 4's monitor would reject. */
 const isRefusal = (message: Plain): boolean =>
   ((message as { reply?: { status?: string } } | null)?.reply?.status ?? '') === 'wrong-group';
 
