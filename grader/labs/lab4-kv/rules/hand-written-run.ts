@@ -16,7 +16,7 @@ import {
   type ArrivedRequest,
   type SentMessage,
 } from '../../../tests/support/kit/hand-written-run.ts';
-import { givenNameMonitor } from './sessions/given-name-rule.ts';
+import { assignedIdMonitor } from './sessions/assigned-id-rule.ts';
 import { lab4Rules } from './index.ts';
 
 export const get = (key: Key = 'x'): Operation => ({ op: 'get', key });
@@ -45,13 +45,13 @@ export type OpenCall = {
 export const SERVERS = ['n1', 'n2', 'n3'];
 
 /** Omits Raft's monitor, which has its own tests, because these traces don't run Raft. */
-const monitorsAbove = ({ monitors }: RuleBook): readonly MonitorFactory[] =>
+const omitRaftMonitors = ({ monitors }: RuleBook): readonly MonitorFactory[] =>
   monitors.filter(({ rules }) => !rules.some((id) => id.startsWith('raft/')));
 
 /** In most of these tests, clerks choose their own IDs, which is allowed before step C3. */
-const rulesForOwnNames: RuleBook = {
+const rulesForSelfAssignedIds: RuleBook = {
   ...lab4Rules,
-  monitors: lab4Rules.monitors.filter((monitor) => monitor !== givenNameMonitor),
+  monitors: lab4Rules.monitors.filter((monitor) => monitor !== assignedIdMonitor),
 };
 
 export class HandWrittenKvRun extends HandWrittenRpcRun {
@@ -61,9 +61,9 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
   constructor(
     clients: readonly NodeId[] = ['c1', 'c2', 'c3'],
     servers: readonly NodeId[] = SERVERS,
-    ruleBook = rulesForOwnNames,
+    ruleBook = rulesForSelfAssignedIds,
   ) {
-    super(monitorsAbove(ruleBook), {});
+    super(omitRaftMonitors(ruleBook), {});
     this.#ruleBook = ruleBook;
     for (const node of servers) this.start(node).probe(node, 'servers', servers);
     for (const node of clients) this.start(node).probe(node, 'clerks', 2);
@@ -143,24 +143,24 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
   complete(client: NodeId, operation: Operation, answer: Value, session: string): this {
     const call = this.call(client, operation);
     const sent = this.request(client, 'n1', operation, session);
-    const came = this.deliver(sent);
+    const arrived = this.deliver(sent);
     this.apply({ operation, session: toSession(session) });
-    this.deliver(this.reply(came, ok(answer)));
+    this.deliver(this.reply(arrived, ok(answer)));
     return this.end(call, ok(answer));
   }
 
   /** Like `complete`, but for a single request without a clerk. */
   completeAsk(client: NodeId, operation: Operation, answer: Value): this {
     const call = this.ask(client, 'n1', operation);
-    const came = this.deliver(this.request(client, 'n1', operation));
+    const arrived = this.deliver(this.request(client, 'n1', operation));
     this.apply({ operation });
-    this.deliver(this.reply(came, ok(answer)));
+    this.deliver(this.reply(arrived, ok(answer)));
     return this.end(call, ok(answer));
   }
 }
 
 /** A run in which n1 is the established leader of term 1. */
-export class LedRun extends HandWrittenKvRun {
+export class RunWithLeader extends HandWrittenKvRun {
   constructor() {
     super();
     this.wait(300).heartbeat('n1', 1).wait(10);

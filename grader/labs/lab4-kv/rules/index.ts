@@ -3,13 +3,13 @@ import type { RuleBook } from '../../../kit/monitor.ts';
 import { answerRules } from './log/answer-rules.ts';
 import { clerkRules } from './progress/clerk-rules.ts';
 import { commitRules } from './log/commit-rules.ts';
-import { copyRules } from './log/copy-rules.ts';
+import { restoreRules } from './log/restore-rules.ts';
 import { expiryRules } from './sessions/expiry-rules.ts';
-import { givenNameMonitor } from './sessions/given-name-rule.ts';
+import { assignedIdMonitor } from './sessions/assigned-id-rule.ts';
 import { historyRules } from './history/history-rules.ts';
 import { logRules } from './log/log-rules.ts';
-import { memoryRules } from './sessions/memory-rules.ts';
-import { nameRules } from './sessions/name-rules.ts';
+import { evictionRules } from './sessions/eviction-rules.ts';
+import { uniqueIdRules } from './sessions/unique-id-rules.ts';
 import { oldSessionsRule } from './sessions/old-sessions-rule.ts';
 import { peekRule } from './log/peek-rule.ts';
 import { progressRules } from './progress/progress-rules.ts';
@@ -24,14 +24,14 @@ import { storeMonitor } from './history/store-rules.ts';
 import { wireMonitor } from './wire/wire-rules.ts';
 
 const groups = [
-  nameRules,
+  uniqueIdRules,
   sessionRules,
   expiryRules,
-  memoryRules,
+  evictionRules,
   oldSessionsRule,
   commitRules,
   answerRules,
-  copyRules,
+  restoreRules,
   peekRule,
   historyRules,
   logRules,
@@ -49,7 +49,7 @@ export const lab4Rules: RuleBook = {
     wireMonitor,
     resultMonitor,
     storeMonitor,
-    givenNameMonitor,
+    assignedIdMonitor,
     createKvMonitor(groups),
     createKvMonitor(readGroups),
   ],

@@ -17,13 +17,13 @@ export default defineScenario({
     const first = story.nextValue();
     await story.ask('c1', 'n1', { op: 'put', key: 'x', value: first });
     const before = lastIndexOnDisk(story, 'n1');
-    const unheard = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
+    const lostReplies = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
     const waiting = story.ask('c1', 'n1', pickOperation(story, first), 4000);
     const isCopied = (): boolean => ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before);
     if (!(await story.until(isCopied, 1000))) return;
     const term = story.leaderTerm();
     const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
-    unheard.lift();
+    lostReplies.lift();
     const next = await story.waitForLeader({ among: ['n2', 'n3'], above: term });
     if (next === undefined) return;
     if (story.dice.chance(0.5)) cut.end();

@@ -8,7 +8,7 @@ import {
 } from '#kit/lab4';
 import { followRun } from '#kit/wide';
 
-const BUSY = 1500;
+const FAULT_DURATION = 1500;
 
 export default defineScenario({
   steps: ['A3'],
@@ -23,10 +23,10 @@ export default defineScenario({
     const servers = story.startServers(3);
     story.startClients(['c1', 'c2', 'c3']);
     const first = await story.waitForLeader();
-    const until = story.now() + BUSY;
+    const until = story.now() + FAULT_DURATION;
     // The network doesn't duplicate messages here: without sessions, a duplicate would be executed.
     void isolateLeaders(story, until);
-    if (dice.chance(0.5)) strikeStore(story, followRun(story, { for: BUSY }), []);
+    if (dice.chance(0.5)) strikeStore(story, followRun(story, { for: FAULT_DURATION }), []);
     const operations = new OperationDice(story, drawStoreKeys(dice, 3));
     const leaders = new Set<NodeId>();
     const ask = async (client: NodeId): Promise<void> => {

@@ -26,9 +26,9 @@ export default defineScenario({
     await writeTwice();
     story.witness('restarted');
     // A call that returned unknown may have been executed, so the next needs a new sequence number.
-    const unheard = story.nemesis.drop(matchClientReplies({ to: 'c2' }));
+    const lostReplies = story.nemesis.drop(matchClientReplies({ to: 'c2' }));
     await story.put('c2', { within: 400 });
-    unheard.lift();
+    lostReplies.lift();
     await story.put('c2');
   },
 });

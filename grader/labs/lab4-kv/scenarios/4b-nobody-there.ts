@@ -18,7 +18,7 @@ export default defineScenario({
     await story.waitForLeader();
     const first = story.nextValue();
     await story.put('c1', {}, first);
-    await callOutOfReach(story);
+    await callWhileUnreachable(story);
     const leader = story.leader() ?? 'n1';
     const away = story.otherServers(leader);
     story.crash(...away);
@@ -51,7 +51,7 @@ async function callDuringOutage(story: KvStory): Promise<void> {
 }
 
 /** Lets c3 register late and drops its put. Both requests must fit within one deadline. */
-async function callOutOfReach(story: KvStory): Promise<void> {
+async function callWhileUnreachable(story: KvStory): Promise<void> {
   const { nemesis } = story;
   const lost = nemesis.drop(matchClientRequests({ from: 'c3' }));
   const mute = nemesis.isolate('c3');

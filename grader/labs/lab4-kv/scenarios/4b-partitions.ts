@@ -1,6 +1,6 @@
 import { defineScenario, runTraffic } from '#kit/lab4';
 
-const BUSY = 2500;
+const FAULT_DURATION = 2500;
 
 export default defineScenario({
   steps: ['B4'],
@@ -18,8 +18,8 @@ export default defineScenario({
       const { kind, method } = message as { kind?: string; method?: string };
       if (kind === 'rpc' && method === 'ClientRequest') asked.set(node, at);
     });
-    void runTraffic(story, { gap: dice.between(10, 30), until: BUSY, within: 1500 });
-    while (story.now() < BUSY - 500) {
+    void runTraffic(story, { gap: dice.between(10, 30), until: FAULT_DURATION, within: 1500 });
+    while (story.now() < FAULT_DURATION - 500) {
       const leader = await story.waitForLeader();
       if (leader === undefined) break;
       // The leader's side of the partition has one other server and one client.

@@ -1,6 +1,6 @@
 import { defineScenario, runRounds, runTraffic, watchAnswers } from '#kit/lab4';
 
-const BUSY = 2000;
+const FAULT_DURATION = 2000;
 
 export default defineScenario({
   steps: ['B4'],
@@ -38,7 +38,10 @@ export default defineScenario({
     }
     const gap = dice.between(10, 30);
     const hasAnswers = watchAnswers(story);
-    const rounds = { length: BUSY, isDone: () => hasCrashedWhileReplying || hasAnswers() };
+    const rounds = {
+      length: FAULT_DURATION,
+      isDone: () => hasCrashedWhileReplying || hasAnswers(),
+    };
     await runRounds(story, rounds, ({ until }) => runTraffic(story, { clerks: 2, gap, until }));
   },
 });

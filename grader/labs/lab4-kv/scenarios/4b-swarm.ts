@@ -12,7 +12,7 @@ import {
 } from '#kit/lab4';
 import { followRun } from '#kit/wide';
 
-const BUSY = 2500;
+const FAULT_DURATION = 2500;
 
 export default defineScenario({
   steps: ['B4'],
@@ -37,10 +37,10 @@ export default defineScenario({
       latency: { kind: 'uniform', min: 0.5, max: dice.between(2, 8) },
       reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 800 } },
     });
-    await runRounds(story, { length: BUSY, isDone }, async (round) => {
+    await runRounds(story, { length: FAULT_DURATION, isDone }, async (round) => {
       const { until } = round;
       void isolateLeaders(story, until);
-      const run = followRun(story, { for: BUSY });
+      const run = followRun(story, { for: FAULT_DURATION });
       if (dice.chance(0.5)) {
         const nodes = [...servers, ...story.clientIds];
         round.schedule((seed, span) => generateSwarm(seed, { nodes, victims: servers, ...span }));

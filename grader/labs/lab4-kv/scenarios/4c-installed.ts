@@ -21,7 +21,7 @@ export default defineScenario({
     await story.append('c1', {}, first);
     const copy = nemesis.holdCopy({ from: 'c1', to: 'n1' });
     const before = lastIndexOnDisk(story, 'n1');
-    const unheard = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
+    const lostReplies = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
     const waiting = story.askAppend('c3', 'n1', 8000);
     // On even seeds, the snapshot includes this write and arrives before n1 times out the request.
     const isCopied = seedNumber(story) % 2 === 0;
@@ -31,7 +31,7 @@ export default defineScenario({
         ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before),
       );
     const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
-    unheard.lift();
+    lostReplies.lift();
     // n1 can't commit this call, so c1 retries at a different server.
     await story.call('c1', pickOperation(story, first));
     copy.lift();

@@ -20,11 +20,11 @@ export default defineScenario({
     await story.waitForLeader();
     // The next call's saved result will be the empty string, which must not be confused with null.
     await story.put('c1', {}, '');
-    const unheard = nemesis.drop(
+    const lostReplies = nemesis.drop(
       matchClientReplies({ to: 'c1', where: ({ status }) => status === 'ok' }),
     );
     const repeated = story.call('c1', pickOperation(story, ''));
-    await story.waitForProgress(() => unheard.count > 0);
+    await story.waitForProgress(() => lostReplies.count > 0);
     // Isolate c1, so that none of its retries enters the log after the snapshot.
     const mute = nemesis.isolate('c1');
     await writeUntilSnapshot(story, servers, () => Promise.all([story.put('c2'), story.put('c3')]));
@@ -39,7 +39,7 @@ export default defineScenario({
     story.restart(...servers);
     await story.waitForLeader();
     await story.append('c4', { key: 'y' });
-    unheard.lift();
+    lostReplies.lift();
     mute.end();
     await repeated;
     story.witness('answered', restored.size === servers.length);

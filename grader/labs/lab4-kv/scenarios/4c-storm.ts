@@ -10,7 +10,7 @@ import {
   watchCopies,
 } from '#kit/lab4';
 
-const BUSY = 2000;
+const FAULT_DURATION = 2000;
 
 export default defineScenario({
   steps: ['C3'],
@@ -30,7 +30,7 @@ export default defineScenario({
     watchCopies(story);
     const operations = new OperationDice(story, drawStoreKeys(dice, 4));
     const gap = dice.between(8, 16);
-    const rounds = { length: BUSY, isDone: () => isSnapshotSettled(story) };
+    const rounds = { length: FAULT_DURATION, isDone: () => isSnapshotSettled(story) };
     await runRounds(story, rounds, ({ until, schedule }) => {
       schedule((seed, span) => generateStorm(seed, { victims: servers, ...span }));
       return runWideClerks(story, { operations, clerks: 2, gap, until, within: 10_000 });

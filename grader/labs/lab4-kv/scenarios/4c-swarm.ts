@@ -17,7 +17,7 @@ import {
 } from '#kit/lab4';
 import { followRun } from '#kit/wide';
 
-const BUSY = 2000;
+const FAULT_DURATION = 2000;
 
 export default defineScenario({
   steps: ['C3'],
@@ -42,7 +42,7 @@ export default defineScenario({
     await story.waitForLeader();
     watchCopies(story);
     const clients = story.clientIds;
-    const rounds = { length: BUSY, isDone: () => isSnapshotSettled(story) };
+    const rounds = { length: FAULT_DURATION, isDone: () => isSnapshotSettled(story) };
     await runRounds(story, rounds, ({ until, schedule }) => {
       const run = followRun(story, { for: until - story.now() });
       const choice = dice.uniform();

@@ -10,7 +10,7 @@ import {
 
 const CLIENTS = ['c1', 'c2', 'c3'];
 /** Long enough to ask each server, even for a clerk that waits 2 seconds for each reply. */
-const PATIENCE = 7000;
+const CALL_DEADLINE = 7000;
 
 export default defineScenario({
   steps: ['D3'],
@@ -45,12 +45,12 @@ export default defineScenario({
       );
       story.witness('old', answers.includes(true));
     };
-    await readAll(['c1', 'c3'], dice.pick(keys), PATIENCE);
+    await readAll(['c1', 'c3'], dice.pick(keys), CALL_DEADLINE);
     // c1 and c3 each see a newer value, through different kinds of calls.
     const key = dice.pick(keys);
     const ways = dice.shuffled([
       (client: NodeId) => story.get(client, { key }),
-      (client: NodeId) => readAt(story, 'n2', client, key, PATIENCE),
+      (client: NodeId) => readAt(story, 'n2', client, key, CALL_DEADLINE),
       (client: NodeId) => story.cas(client, 'other', story.nextValue(), { key }),
       (client: NodeId) => story.append(client, { key }),
     ]);

@@ -3,7 +3,7 @@ import type { Key, Operation, Outcome } from '../../../../labs/lab4-kv/types.ts'
 import type { ClusterApi, CrashTestClient } from '../../../kit/cluster-lab.ts';
 
 /** A call's deadline, which is longer than any outage in the crash test. */
-const PATIENCE: Millis = 600_000;
+const CALL_DEADLINE: Millis = 600_000;
 
 /** The crash test's client, whose clerks write to a few keys. Each put returns the old value. */
 export class StoreClient implements CrashTestClient {
@@ -18,7 +18,7 @@ export class StoreClient implements CrashTestClient {
   }
 
   async #isDone(clerk: number, operation: Operation): Promise<boolean> {
-    const options = { within: PATIENCE };
+    const options = { within: CALL_DEADLINE };
     const outcome = await this.#cluster.invoke(this.#client, 'call', clerk, operation, options);
     return (outcome as Outcome | undefined)?.status === 'ok';
   }

@@ -57,7 +57,7 @@ export class KvStory extends RaftStory {
   /** Maps the delivery ID of each unanswered request to the server that received it. */
   readonly #unanswered = new Map<number, NodeId>();
   /** The pending `ask` requests that haven't reached their server yet. */
-  readonly #underWay = new Set<{ readonly client: NodeId; readonly server: NodeId }>();
+  readonly #inFlight = new Set<{ readonly client: NodeId; readonly server: NodeId }>();
   #lastRequestAt: Millis | undefined;
   /** The delay between a server receiving a request and proposing it, measured once per run. */
   #lag: Millis | undefined;
@@ -72,8 +72,8 @@ export class KvStory extends RaftStory {
       const { from, node, delivery } = event;
       this.#unanswered.set(delivery, node);
       this.#lastRequestAt = event.at;
-      const asked = [...this.#underWay].find((one) => one.client === from && one.server === node);
-      if (asked) this.#underWay.delete(asked);
+      const asked = [...this.#inFlight].find((one) => one.client === from && one.server === node);
+      if (asked) this.#inFlight.delete(asked);
     } else if (event.type === 'send')
       this.#unanswered.delete(parseClientReply(event.message)?.delivery ?? -1);
     else if (event.type === 'probe' && event.name === 'proposed') {
@@ -244,9 +244,9 @@ export class KvStory extends RaftStory {
     const method = 'ask' satisfies keyof Application;
     const timeout = within ?? this.#replyTimeout;
     const asked = { client, server };
-    this.#underWay.add(asked);
+    this.#inFlight.add(asked);
     const reply = await this.world.invoke(client, method, server, operation, timeout);
-    this.#underWay.delete(asked);
+    this.#inFlight.delete(asked);
     return (reply as ClientRequestReply | null) ?? undefined;
   }
 
@@ -257,7 +257,7 @@ export class KvStory extends RaftStory {
 
   /** Waits until servers have picked up the requests from `ask`, then `ms` longer. */
   async waitForRequests(ms: Millis): Promise<void> {
-    await this.until(() => this.#underWay.size === 0);
+    await this.until(() => this.#inFlight.size === 0);
     await this.sleep(ms + (this.#lag ?? 0));
   }
 

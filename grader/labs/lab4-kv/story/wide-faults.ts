@@ -21,12 +21,12 @@ const isSnapshotSave = (event: MomentEvent): boolean =>
   'cells' in event && 'snapshot' in event.cells;
 
 /** Matches the store's messages and snapshots. Lab 3 already tests Raft's messages and saves. */
-const isOfStore = (event: MomentEvent): boolean =>
+const isStoreEvent = (event: MomentEvent): boolean =>
   'message' in event ? isKvMessage(event.message) : isSnapshotSave(event);
 
 /** Injects faults into servers and clients right after each kind of store message or snapshot. */
 export function strikeStore(story: KvStory, run: RunFollower, clients: readonly NodeId[]): void {
-  const limits = { where: isOfStore, max: 5 };
+  const limits = { where: isStoreEvent, max: 5 };
   strikeAfterEachKind(run, { ...limits, victims: story.serverIds, lasting: [5, 700] });
   strikeAfterEachKind(run, { ...limits, victims: clients, lasting: [5, 1500] });
 }

@@ -51,7 +51,7 @@ export function parseClientRequest(
 }
 
 /** Returns the client ID from a successful `RegisterClient` reply. */
-export function parseGivenName(message: Plain): string | undefined {
+export function parseAssignedId(message: Plain): string | undefined {
   const { kind, method, reply } = (message ?? {}) as Partial<
     RpcMessage & { readonly reply: Plain }
   >;

@@ -30,7 +30,7 @@ export default defineScenario({
     await story.join(['g2'], 'k1');
     await story.leave(['g2'], 'k2');
     // Repeat that, but this time make k1's first read return unknown.
-    await (story.dice.chance(0.75) ? joinWhileCutOff(story) : joinWhenForgotten(story));
+    await (story.dice.chance(0.75) ? joinWhileCutOff(story) : joinAfterEviction(story));
     if (isNthSeed(story, 2)) await missHundreds(story);
   },
 });
@@ -44,7 +44,7 @@ async function joinWhileCutOff(story: ShardStory): Promise<void> {
 }
 
 /** Evicts k1's directory session before the join: k2 opens a new session after each restart. */
-async function joinWhenForgotten(story: ShardStory): Promise<void> {
+async function joinAfterEviction(story: ShardStory): Promise<void> {
   for (let i = 0; i < CROWD; i++) {
     story.crash('k2');
     story.restart('k2');

@@ -49,7 +49,7 @@ export default defineScenario({
     steps.release();
     const restarts = !isCrowded && !isTotal(story) && method !== 'DeleteShard' && dice.chance(0.35);
     if (restarts) nemesis.crash('k1', { for: 5000 });
-    if (!isCrowded) await goAway(story, method === 'InstallShard' ? ['g1', 'g2'] : ['g3']);
+    if (!isCrowded) await runOutage(story, method === 'InstallShard' ? ['g1', 'g2'] : ['g3']);
     const { num } = story.map.newest;
     const isOver = (): boolean => (restarts || leave.isAnswered) && story.map.isFinished(num);
     // A group may be shut down only after `change` has resolved.
@@ -64,7 +64,7 @@ export default defineScenario({
 });
 
 /** Takes down these groups, the directory, or both, for longer than a call's deadline. */
-async function goAway(story: ShardStory, groups: readonly string[]): Promise<void> {
+async function runOutage(story: ShardStory, groups: readonly string[]): Promise<void> {
   const both = [...groups, 's1'];
   const choices = isTotal(story) ? [both] : [groups, groups, ['s1'], both, both];
   const nodes = isLongest(story) ? groups : story.dice.pick(choices);

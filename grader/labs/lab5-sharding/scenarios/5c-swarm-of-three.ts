@@ -11,7 +11,7 @@ import {
 } from '#kit/lab5';
 import { followRun } from '#kit/wide';
 
-const BUSY = 1500;
+const FAULT_DURATION = 1500;
 const GROUPS = ['g1', 'g2'];
 
 export default defineScenario({
@@ -42,8 +42,8 @@ export default defineScenario({
     const operations = new OperationDice(story, keys, 64);
     const hasFrozen = (): boolean => freezes > 0;
     await repeatRounds(hasFrozen, async () => {
-      until = story.now() + BUSY;
-      copyRequests(followRun(story, { for: BUSY }), { max: 20 });
+      until = story.now() + FAULT_DURATION;
+      copyRequests(followRun(story, { for: FAULT_DURATION }), { max: 20 });
       const changes = changeMapsUntil(story, ['k1'], GROUPS, until, keys.map(shardOf));
       const traffic = runWideClerks(story, {
         operations,

@@ -17,7 +17,7 @@ import {
 } from '#kit/lab5';
 import { followRun } from '#kit/wide';
 
-const BUSY = 1500;
+const FAULT_DURATION = 1500;
 const GROUPS = ['g1', 'g2', 'g3'];
 const CONTROLLERS = ['k1', 'k2'];
 
@@ -52,8 +52,8 @@ export default defineScenario({
       const victims = ['s1', ...GROUPS, ...CONTROLLERS];
       const nodes = [...victims, ...story.clientIds];
       const from = story.now();
-      const until = from + BUSY;
-      const run = followRun(story, { for: BUSY });
+      const until = from + FAULT_DURATION;
+      const run = followRun(story, { for: FAULT_DURATION });
       if (dice.chance(0.5)) strikeNodes(run, nodes);
       else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
       copyRequests(run);

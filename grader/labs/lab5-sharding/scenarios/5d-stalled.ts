@@ -14,7 +14,7 @@ import {
 import { drawDuration } from '#kit/wide';
 
 const SERVERS = ['s1', 'g1', 'g2'];
-const HARMS: readonly FaultKind[] = [
+const FAULTS: readonly FaultKind[] = [
   { kind: 'pause', node: 'c1' },
   { kind: 'crash', node: 'c1' },
   { kind: 'one-way', from: SERVERS, to: ['c1'] },
@@ -41,7 +41,7 @@ export default defineScenario({
     await transfer(story, 'c2', keys);
     const read = await readKeys(story, 'c1', keys);
     if (read.status !== 'ok') return;
-    const stall = stopAfterReplies(story, dice.pick([1, 1, 2, 3, 4]), dice.pick(HARMS));
+    const stall = stopAfterReplies(story, dice.pick([1, 1, 2, 3, 4]), dice.pick(FAULTS));
     const write = { isOver: false };
     const within = dice.pick([1000, 10_000, 60_000]);
     const transaction = dice.chance(0.3)
@@ -49,7 +49,7 @@ export default defineScenario({
       : replaceKeys(story, 'c1', keys, read.answers, { within });
     void transaction.then(() => (write.isOver = true));
     story.witness('stopped', await story.waitForProgress(() => stall.fault !== undefined));
-    for (const act of drawInterludes(story, keys)) await act();
+    for (const act of pickActions(story, keys)) await act();
     const hasCrashed = !story.isUp('c1');
     stall.fault?.end();
     await story.until(() => write.isOver || hasCrashed, 70_000);
@@ -70,10 +70,10 @@ function stopAfterReplies(story: ShardStory, count: number, harm: FaultKind) {
 }
 
 /** An action and its probability. */
-type Interlude = readonly [number, () => Promise<unknown>];
+type RandomAction = readonly [number, () => Promise<unknown>];
 
 /** Picks random disruptions that c1's locks must survive, then calls by c2 that run into them. */
-function drawInterludes(story: ShardStory, keys: readonly string[]): (() => Promise<unknown>)[] {
+function pickActions(story: ShardStory, keys: readonly string[]): (() => Promise<unknown>)[] {
   const { dice, nemesis } = story;
   const forBoth = (act: (story: ShardStory, key: string) => Promise<void>) => async () => {
     for (const key of keys.slice(0, 2)) await act(story, key);
@@ -89,13 +89,13 @@ function drawInterludes(story: ShardStory, keys: readonly string[]): (() => Prom
     for (const key of keys.toSorted((a, b) => shardOf(a) - shardOf(b)))
       await story.put('c2', { key });
   };
-  const survived: readonly Interlude[] = [
+  const survived: readonly RandomAction[] = [
     [0.4, forBoth(restartOwner)],
     [0.4, forBoth(moveKey)],
     [0.35, () => story.sleep(drawDuration(dice, 3000, 70_000))],
     [0.08, () => crowdShard(story, dice.pick(keys))],
   ];
-  const met: readonly Interlude[] = [
+  const met: readonly RandomAction[] = [
     [0.3, withoutDirectory],
     [0.5, putEach],
     [0.4, () => transfer(story, 'c2', dice.shuffled(keys).slice(0, dice.integer(1, 3)))],

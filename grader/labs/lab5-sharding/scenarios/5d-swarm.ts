@@ -16,7 +16,7 @@ import {
 } from '#kit/lab5';
 import { followRun } from '#kit/wide';
 
-const BUSY = 1500;
+const FAULT_DURATION = 1500;
 const GROUPS = ['g1', 'g2', 'g3'];
 
 export default defineScenario({
@@ -54,8 +54,8 @@ export default defineScenario({
       const victims = ['s1', ...story.serverIds, ...story.clientIds.slice(1)];
       const nodes = [...victims, 'k1', 'c1'];
       const from = story.now();
-      const until = from + BUSY;
-      const run = followRun(story, { for: BUSY });
+      const until = from + FAULT_DURATION;
+      const run = followRun(story, { for: FAULT_DURATION });
       if (dice.chance(0.5)) strikeNodes(run, victims);
       else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
       copyRequests(run, { max: 30 });

@@ -70,8 +70,8 @@ export async function waitForAnswer(
 ): Promise<void> {
   const life = story.world.nodes.get(node)?.life;
   if (!life) return;
-  const answer = { isThere: false };
-  void ask().then(() => void (answer.isThere = true));
-  const hasEnded = (): boolean => answer.isThere || story.world.nodes.get(node)?.life !== life;
+  const answer = { hasArrived: false };
+  void ask().then(() => void (answer.hasArrived = true));
+  const hasEnded = (): boolean => answer.hasArrived || story.world.nodes.get(node)?.life !== life;
   await story.until(hasEnded, MAX_ANSWER_TIME);
 }

@@ -23,7 +23,7 @@ export class DirectoryStore {
   /** The highest sequence number of each client. */
   readonly #lastRequests = new Map<string, number>();
   /** Writes that are in the log, but that no reply has confirmed yet. */
-  readonly #doubtful = new Map<Key, readonly Operation[]>();
+  readonly #unconfirmed = new Map<Key, readonly Operation[]>();
   /** The operation of each request to the directory, by call number. */
   readonly #requests = new Map<number, Operation>();
   #registrations = 0;
@@ -57,7 +57,7 @@ export class DirectoryStore {
       const { key } = operation;
       if (Math.max(this.#registrations, this.#lastRequests.size) <= MIN_KEPT_SESSIONS)
         return this.#execute(operation);
-      this.#doubtful.set(key, [...(this.#doubtful.get(key) ?? []), operation]);
+      this.#unconfirmed.set(key, [...(this.#unconfirmed.get(key) ?? []), operation]);
       return [];
     });
   }
@@ -72,11 +72,11 @@ export class DirectoryStore {
 
   /** Executes the unconfirmed write that produces `value`, which a reply has just revealed. */
   #confirm(key: Key, value: Value): readonly DirectoryWrite[] {
-    const doubtful = this.#doubtful.get(key) ?? [];
-    const place = doubtful.findIndex((one) => valueAfter(this.read(key), one) === value);
-    const write = doubtful[place];
+    const unconfirmed = this.#unconfirmed.get(key) ?? [];
+    const place = unconfirmed.findIndex((one) => valueAfter(this.read(key), one) === value);
+    const write = unconfirmed[place];
     if (!write || value === this.read(key)) return [];
-    this.#doubtful.set(key, doubtful.slice(place + 1));
+    this.#unconfirmed.set(key, unconfirmed.slice(place + 1));
     return this.#execute(write);
   }
 

@@ -30,13 +30,13 @@ export function configNumber(key: string): number | undefined {
 export const isOwners = (value: Plain | undefined): value is Config['shards'] =>
   Array.isArray(value) && value.every((owner) => owner === null || typeof owner === 'string');
 
-const isNames = (value: Plain): boolean =>
+const isStringArray = (value: Plain): boolean =>
   Array.isArray(value) && value.every((name) => typeof name === 'string');
 
 /** Whether a value has the shape of a configuration. The rules check its contents. */
 export function isConfig(value: Plain): value is Config {
   const { num, shards, groups } = isFields(value) ? value : {};
-  const hasGroups = isFields(groups) && Object.values(groups).every(isNames);
+  const hasGroups = isFields(groups) && Object.values(groups).every(isStringArray);
   return Number.isInteger(num) && isOwners(shards) && hasGroups;
 }
 

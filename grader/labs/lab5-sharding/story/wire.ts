@@ -28,8 +28,8 @@ export function parseStep(message: Plain): StepRequest | undefined {
   const one = message as RpcMessage | null;
   if (one?.kind !== 'rpc' || !isStep(one.method) || !isFields(one.args)) return undefined;
   const { shard, num } = one.args;
-  const isWhole = typeof shard === 'number' && typeof num === 'number';
-  return isWhole ? (one as unknown as StepRequest) : undefined;
+  const isValid = typeof shard === 'number' && typeof num === 'number';
+  return isValid ? (one as unknown as StepRequest) : undefined;
 }
 
 export function parseStepReply(message: Plain): StepReply | undefined {

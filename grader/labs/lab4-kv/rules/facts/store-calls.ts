@@ -54,7 +54,7 @@ export type StoreCall = {
   readonly awakeBefore: Millis;
 };
 
-export const isOfSameClerk = (one: StoreCall, other: StoreCall): boolean =>
+export const isFromSameClerk = (one: StoreCall, other: StoreCall): boolean =>
   one.client === other.client && one.life === other.life && one.clerk === other.clerk;
 
 /** A request that a client has sent. */

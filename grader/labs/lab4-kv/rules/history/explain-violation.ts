@@ -31,7 +31,7 @@ export function explainViolation(
   return (
     findSecondExecution(call, history) ??
     findStaleAnswer(call, history) ??
-    findReturnedAppend(call, history) ??
+    findReappearedAppend(call, history) ??
     findLostWrite(call, history) ??
     findInventedValue(call, history) ?? {
       rule: 'linearizable',
@@ -46,7 +46,7 @@ const writtenText = ({ operation }: StoreCall): string | undefined =>
   operation.op === 'get' ? undefined : operation.value || undefined;
 
 /** The string that a call writes, if it is unique. Reading it proves that the call took effect. */
-function signatureOf(call: StoreCall, history: History): string | undefined {
+function uniqueTextOf(call: StoreCall, history: History): string | undefined {
   const text = writtenText(call);
   if (text === undefined) return undefined;
   const isShared = history.some((one) => one !== call && writtenText(one)?.includes(text));
@@ -56,7 +56,7 @@ function signatureOf(call: StoreCall, history: History): string | undefined {
 function findSecondExecution(call: StoreCall, history: History): Explanation | undefined {
   const { answer = null, client } = call;
   if (answer === null) return undefined;
-  const own = signatureOf(call, history);
+  const own = uniqueTextOf(call, history);
   if (own !== undefined && answer.includes(own))
     return {
       rule: 'exactly-once',
@@ -65,7 +65,7 @@ function findSecondExecution(call: StoreCall, history: History): Explanation | u
         'value. An operation must return what the key held before it.',
       calls: [call],
     };
-  const other = own === undefined ? undefined : findOtherPlace(call, own, history);
+  const other = own === undefined ? undefined : findMisplacedAppend(call, own, history);
   if (other)
     return {
       rule: 'exactly-once',
@@ -78,7 +78,7 @@ function findSecondExecution(call: StoreCall, history: History): Explanation | u
   const twice = history.find((one) => {
     const text = writtenText(one);
     const isRepeated = text !== undefined && answer.split(text).length > 2;
-    return isRepeated && signatureOf(one, history) !== undefined;
+    return isRepeated && uniqueTextOf(one, history) !== undefined;
   });
   if (!twice) return undefined;
   return {
@@ -91,7 +91,11 @@ function findSecondExecution(call: StoreCall, history: History): Explanation | u
 }
 
 /** Finds a call that saw this append follow a different value than the append itself returned. */
-const findOtherPlace = (call: StoreCall, own: string, history: History): StoreCall | undefined =>
+const findMisplacedAppend = (
+  call: StoreCall,
+  own: string,
+  history: History,
+): StoreCall | undefined =>
   call.operation.op === 'append'
     ? history.find(
         ({ answer }) => answer?.includes(own) && !answer.includes((call.answer ?? '') + own),
@@ -99,10 +103,10 @@ const findOtherPlace = (call: StoreCall, own: string, history: History): StoreCa
     : undefined;
 
 /** Detects an append that a put overwrote, but that later reappeared after a different value. */
-function findReturnedAppend(call: StoreCall, history: History): Explanation | undefined {
+function findReappearedAppend(call: StoreCall, history: History): Explanation | undefined {
   const { answer = null, client } = call;
   for (const append of history) {
-    const text = append.operation.op === 'append' ? signatureOf(append, history) : undefined;
+    const text = append.operation.op === 'append' ? uniqueTextOf(append, history) : undefined;
     if (text === undefined || !answer?.includes(text)) continue;
     if (answer.startsWith((append.answer ?? '') + text)) continue;
     const put = history.find(
@@ -131,7 +135,7 @@ const isCompletedBefore = (one: StoreCall, other: StoreCall): boolean => one.end
 
 function findStaleAnswer(call: StoreCall, history: History): Explanation | undefined {
   const { client, answer = null } = call;
-  if (mayHaveReturned(answer, history)) return undefined;
+  if (couldHaveRecurred(answer, history)) return undefined;
   const rivals = history.filter((one) => one !== call && one.answer === answer && hasReplaced(one));
   const before = rivals.find((one) => isCompletedBefore(one, call));
   const value = formatValue(answer);
@@ -155,13 +159,13 @@ function findStaleAnswer(call: StoreCall, history: History): Explanation | undef
 }
 
 /** Whether the key could have held this value more than once, counting its initial null. */
-function mayHaveReturned(value: Value, history: History): boolean {
-  const origins = history.filter((one) => mayLeave(one, value)).length;
+function couldHaveRecurred(value: Value, history: History): boolean {
+  const origins = history.filter((one) => couldProduce(one, value)).length;
   return origins > (value === null ? 0 : 1);
 }
 
 /** Whether a call could have left `value` in its key, given its result if that is known. */
-export function mayLeave(
+export function couldProduce(
   { operation, answer }: Pick<StoreCall, 'operation'> & Partial<Pick<StoreCall, 'answer'>>,
   value: Value,
 ): boolean {
@@ -177,7 +181,7 @@ function findLostWrite(call: StoreCall, history: History): Explanation | undefin
   const { answer = null, client } = call;
   if (answer === null) return undefined;
   for (const behind of history) {
-    const text = behind.operation.op === 'append' ? signatureOf(behind, history) : undefined;
+    const text = behind.operation.op === 'append' ? uniqueTextOf(behind, history) : undefined;
     if (text === undefined || !behind.answer || !answer.includes(text)) continue;
     const { answer: found } = behind;
     const lost = history.find((one) => {

@@ -4,7 +4,7 @@ import { formatOperation, formatValue } from '../../story/labels.ts';
 import { valueAfter } from '../../story/wire.ts';
 import { cite } from '../../../../kit/values.ts';
 import { Rules } from '../../../../kit/rules.ts';
-import { sessionsIn } from '../sessions/memory-rules.ts';
+import { sessionsIn } from '../sessions/eviction-rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { AppliedEntry, ReplyEvent, RunWatcher } from '../facts/run-facts.ts';
 import { describeCall, identifyOperation } from '../facts/store-calls.ts';

@@ -6,15 +6,15 @@ import { append, HandWrittenKvRun, ok, put, toSession } from '../hand-written-ru
 function appended(second: object = { operation: append('v2.') }) {
   const run = new HandWrittenKvRun().completeAsk('c1', put('v1.'), null);
   run.ask('c2', 'n1', append('v2.'));
-  const came = run.deliver(run.request('c2', 'n1', append('v2.')));
+  const arrived = run.deliver(run.request('c2', 'n1', append('v2.')));
   run.apply(second as { operation: Operation });
-  return { run, came };
+  return { run, arrived };
 }
 
 describe('answers-for-its-entry', () => {
   test('the result of another entry is reported', () => {
-    const { run, came } = appended();
-    run.reply(came, ok(null));
+    const { run, arrived } = appended();
+    run.reply(arrived, ok(null));
     expect(run.brokenRules).toEqual(['answers-for-its-entry']);
     expect(run.violations[0]).toMatchObject({ node: 'n1' });
     expect(run.violations[0]?.text).toBe(
@@ -24,21 +24,21 @@ describe('answers-for-its-entry', () => {
   });
 
   test("accepts the result of the request's own entry", () => {
-    const { run, came } = appended();
-    run.reply(came, ok('v1.'));
+    const { run, arrived } = appended();
+    run.reply(arrived, ok('v1.'));
     expect(run.brokenRules).toEqual([]);
   });
 
   test('a request that is in the log twice may have either result', () => {
-    const { run, came } = appended();
-    run.apply({ operation: append('v2.') }).reply(came, ok('v1.v2.'));
+    const { run, arrived } = appended();
+    run.apply({ operation: append('v2.') }).reply(arrived, ok('v1.v2.'));
     expect(run.brokenRules).toEqual([]);
   });
 
   test('a command with several requests may execute them in any order', () => {
     const batch = [{ operation: append('v2.') }, { operation: put('v3.') }];
-    const { run, came } = appended({ batch });
-    run.reply(came, ok('v3.'));
+    const { run, arrived } = appended({ batch });
+    run.reply(arrived, ok('v3.'));
     expect(run.brokenRules).toEqual([]);
   });
 
@@ -46,8 +46,8 @@ describe('answers-for-its-entry', () => {
     const run = new HandWrittenKvRun().completeAsk('c1', put('v1.'), null);
     run.apply({ operation: put('v3.'), session: toSession('a 1') });
     run.ask('c2', 'n1', append('v2.'));
-    const came = run.deliver(run.request('c2', 'n1', append('v2.')));
-    run.apply({ operation: append('v2.') }).reply(came, ok('v1.'));
+    const arrived = run.deliver(run.request('c2', 'n1', append('v2.')));
+    run.apply({ operation: append('v2.') }).reply(arrived, ok('v1.'));
     expect(run.brokenRules).toEqual([]);
   });
 });

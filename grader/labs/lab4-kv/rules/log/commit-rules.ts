@@ -56,7 +56,7 @@ export const commitRules = {
 type RestoredCopy = Copy & { readonly restore: EventOf<'probe'> | undefined };
 
 /** What has happened to the requests that carry the same operation. */
-type Fate = {
+type RequestRecord = {
   /** The number of deliveries to servers, minus the `not-leader` replies. */
   pending: number;
   readonly refusals: ReplyEvent[];
@@ -66,7 +66,7 @@ type Fate = {
 };
 
 class CommitRules extends RulesWithFacts<Context, RunFacts> {
-  readonly #fates = new Map<string, Fate>();
+  readonly #records = new Map<string, RequestRecord>();
   /** The last entry that each server applied. */
   readonly #lastApplied = new Map<NodeId, TraceEvent & { readonly type: 'probe' }>();
   readonly #proposals: EventOf<'probe'>[] = [];
@@ -75,18 +75,18 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   /** The first value seen for each pair of key and applied index. */
   readonly #copies = new Map<string, RestoredCopy>();
 
-  #fateOf(operation: Operation): Fate {
+  #recordOf(operation: Operation): RequestRecord {
     const id = identifyOperation(operation);
-    let fate = this.#fates.get(id);
-    if (!fate) {
-      fate = { pending: 0, refusals: [], forwards: [], entry: undefined };
-      this.#fates.set(id, fate);
+    let record = this.#records.get(id);
+    if (!record) {
+      record = { pending: 0, refusals: [], forwards: [], entry: undefined };
+      this.#records.set(id, record);
     }
-    return fate;
+    return record;
   }
 
   countDelivery({ operation }: SentRequest): void {
-    this.#fateOf(operation).pending++;
+    this.#recordOf(operation).pending++;
   }
 
   /** The accepted proposals that hold an operation, oldest first. */
@@ -107,12 +107,12 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   observeForwarding(event: TraceEvent): void {
     if (event.type === 'send' && this.facts.servers.includes(event.node)) {
       const request = parseClientRequest(event.message);
-      if (request) this.#fateOf(request.args.operation).forwards.push(event);
+      if (request) this.#recordOf(request.args.operation).forwards.push(event);
     }
     if (event.type !== 'deliver' || event.copy === 0) return;
     if (!this.facts.servers.includes(event.from)) return;
     const request = parseClientRequest(event.message);
-    if (request) this.#fateOf(request.args.operation).pending++;
+    if (request) this.#recordOf(request.args.operation).pending++;
   }
 
   recordApplied(event: TraceEvent & { readonly type: 'probe' }): void {
@@ -137,22 +137,22 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
 
   recordEntry(entry: AppliedEntry): void {
     for (const operation of entry.operations) {
-      const fate = this.#fateOf(operation);
-      fate.entry ??= entry;
-      this.#checkRefusal(operation, fate);
+      const record = this.#recordOf(operation);
+      record.entry ??= entry;
+      this.#checkRefusal(operation, record);
     }
   }
 
   checkReply(event: ReplyEvent): void {
     const { request, reply, at } = event;
     const { operation, server } = request;
-    const fate = this.#fateOf(operation);
+    const record = this.#recordOf(operation);
     if (reply.status === 'not-leader') {
-      fate.pending--;
-      fate.refusals.push(event);
-      return this.#checkRefusal(operation, fate);
+      record.pending--;
+      record.refusals.push(event);
+      return this.#checkRefusal(operation, record);
     }
-    if (reply.status !== 'ok' || fate.entry || !isChange(operation, reply.answer)) return;
+    if (reply.status !== 'ok' || record.entry || !isChange(operation, reply.answer)) return;
     if (this.facts.isOutdated(request)) return;
     const name = formatOperation(operation);
     const proposal = this.#findProposals(operation).findLast((one) => one.event.node === server);
@@ -168,24 +168,28 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   /** Finds where a server that rejected the request also proposed or forwarded it. */
-  #findCause(operation: Operation, { index }: AppliedEntry, fate: Fate): Evidence | undefined {
+  #findCause(
+    operation: Operation,
+    { index }: AppliedEntry,
+    record: RequestRecord,
+  ): Evidence | undefined {
     const name = formatOperation(operation);
     const hasRefused = ({ node }: { readonly node: NodeId }): boolean =>
-      fate.refusals.some(({ request }) => request.server === node);
+      record.refusals.some(({ request }) => request.server === node);
     const proposal = this.#findProposals(operation).findLast(
       (one) => hasRefused(one.event) && one.index === index % LOG_SPAN,
     );
     if (proposal) return cite(proposal.event, `proposes ${name} as ${formatEntry(index)}`);
-    const forward = fate.forwards.find(hasRefused);
+    const forward = record.forwards.find(hasRefused);
     return forward && cite(forward, `forwards ${name} to ${forward.to}`);
   }
 
   /** Reads are exempt, because executing a rejected read is harmless. */
-  #checkRefusal(operation: Operation, fate: Fate): void {
-    const { pending, refusals, entry } = fate;
+  #checkRefusal(operation: Operation, record: RequestRecord): void {
+    const { pending, refusals, entry } = record;
     if (refusals.length === 0 || !entry || pending > 0 || operation.op === 'get') return;
     // Blame the server that proposed or forwarded the request. The others were right to reject it.
-    const cause = this.#findCause(operation, entry, fate);
+    const cause = this.#findCause(operation, entry, record);
     const own = refusals.filter(({ request }) => !cause || request.server === cause.node);
     const refusal = own.find(({ at }) => cause && at >= cause.at) ?? own.at(-1);
     if (!refusal) return;

@@ -16,13 +16,13 @@ function asked(operation = put('v1.')) {
   const run = new HandWrittenKvRun();
   const call = run.ask('c1', 'n1', operation);
   const sent = run.request('c1', 'n1', operation);
-  return { run, call, sent, operation, came: run.deliver(sent) };
+  return { run, call, sent, operation, arrived: run.deliver(sent) };
 }
 
 describe('answers-after-commit', () => {
   test('a write that is confirmed before any server applied it is reported', () => {
-    const { run, came } = asked();
-    run.reply(came, ok(null));
+    const { run, arrived } = asked();
+    run.reply(arrived, ok(null));
     expect(run.brokenRules).toEqual(['answers-after-commit']);
     expect(run.violations[0]).toMatchObject({ node: 'n1' });
     expect(run.violations[0]?.text).toMatch(
@@ -31,15 +31,15 @@ describe('answers-after-commit', () => {
   });
 
   test('an entry with a different operation does not count', () => {
-    const { run, came } = asked();
-    run.apply({ operation: put('v2.') }).reply(came, ok(null));
+    const { run, arrived } = asked();
+    run.apply({ operation: put('v2.') }).reply(arrived, ok(null));
     expect(run.brokenRules).toEqual(['answers-after-commit']);
   });
 
   test('the proof shows that the server had the request in its log', () => {
-    const { run, came, operation } = asked();
+    const { run, arrived, operation } = asked();
     run.probe('n1', 'proposed', { command: { operation }, where: { index: 1, term: 1 } }).wait(5);
-    run.apply({ operation: put('v2.') }).reply(came, ok(null));
+    run.apply({ operation: put('v2.') }).reply(arrived, ok(null));
     expect(run.violations[0]?.proof.map(({ text }) => text)).toEqual([
       'proposes put x v1 as entry 1',
       'applies entry 1: put x v2',
@@ -48,23 +48,23 @@ describe('answers-after-commit', () => {
   });
 
   test('an entry may hold a wrapped batch with extra fields', () => {
-    const { run, came, operation } = asked();
+    const { run, arrived, operation } = asked();
     const other = run.deliver(run.request('c2', 'n1', append('v2.'), 'a 1'));
     run.apply({
       tag: { node: 'n1' },
       batch: [{ operation }, { operation: append('v2.'), session: toSession('a 1') }],
     });
-    run.reply(came, ok(null));
+    run.reply(arrived, ok(null));
     run.reply(other, ok('v1.'));
     expect(run.brokenRules).toEqual([]);
   });
 
   test("a follower may relay the leader's reply before applying the entry", () => {
     const { run, operation } = asked();
-    const came = run.deliver(run.request('c1', 'n2', operation));
+    const arrived = run.deliver(run.request('c1', 'n2', operation));
     run.exchange(run.request('n2', 'n1', operation), ok(null));
     run.violations.length = 0;
-    run.apply({ operation }, ['n1']).reply(came, ok(null));
+    run.apply({ operation }, ['n1']).reply(arrived, ok(null));
     expect(run.brokenRules).toEqual([]);
   });
 
@@ -87,8 +87,8 @@ describe('answers-after-commit', () => {
 
 describe('refusal-is-final', () => {
   test('reports a rejected write that is executed later', () => {
-    const { run, came, operation } = asked();
-    run.reply(came, REFUSED);
+    const { run, arrived, operation } = asked();
+    run.reply(arrived, REFUSED);
     run.wait(30).apply({ operation }, ['n2']);
     expect(run.brokenRules).toEqual(['refusal-is-final']);
     expect(run.violations[0]).toMatchObject({ node: 'n1' });
@@ -97,8 +97,8 @@ describe('refusal-is-final', () => {
   });
 
   test('reports a write that is rejected after it was executed', () => {
-    const { run, came, operation } = asked();
-    run.apply({ operation }, ['n2']).wait(5).reply(came, REFUSED);
+    const { run, arrived, operation } = asked();
+    run.apply({ operation }, ['n2']).wait(5).reply(arrived, REFUSED);
     expect(run.brokenRules).toEqual(['refusal-is-final']);
     expect(run.violations[0]?.proof.map(({ node }) => node)).toEqual(['n2', 'n1']);
   });
@@ -106,11 +106,11 @@ describe('refusal-is-final', () => {
   test.each(['proposes', 'forwards'])(
     'the server that %s it is blamed, not the last to refuse',
     (verb) => {
-      const { run, came, operation } = asked();
+      const { run, arrived, operation } = asked();
       const where = { index: 1, term: 1 };
       if (verb === 'forwards') run.send('n1', 'n2', 'ClientRequest', { operation });
       else run.probe('n1', 'proposed', { command: { operation }, where });
-      run.wait(5).reply(came, REFUSED);
+      run.wait(5).reply(arrived, REFUSED);
       run.wait(5).exchange(run.request('c1', 'n3', operation), REFUSED);
       run.wait(30).apply({ operation }, ['n2']);
       expect(run.violations).toMatchObject([{ rule: 'refusal-is-final', node: 'n1' }]);
@@ -120,16 +120,16 @@ describe('refusal-is-final', () => {
   );
 
   test('a write that returned unknown may be executed a minute later', () => {
-    const { run, call, came, operation } = asked();
-    run.deliver(run.reply(came, UNKNOWN));
+    const { run, call, arrived, operation } = asked();
+    run.deliver(run.reply(arrived, UNKNOWN));
     run.end(call, UNKNOWN).completeAsk('c1', put('v2.'), null).wait(60_000).apply({ operation });
     run.completeAsk('c2', get(), 'v1.');
     expect(run.brokenRules).toEqual([]);
   });
 
   test('one server may execute a request that another has rejected', () => {
-    const { run, came, operation } = asked();
-    run.reply(came, REFUSED);
+    const { run, arrived, operation } = asked();
+    run.reply(arrived, REFUSED);
     run.deliver(run.request('c1', 'n2', operation));
     run.apply({ operation });
     expect(run.brokenRules).toEqual([]);
@@ -157,26 +157,26 @@ describe('refusal-is-final', () => {
   });
 
   test('a follower may relay a rejection even if the leader executed a duplicate', () => {
-    const { run, came, operation } = asked();
+    const { run, arrived, operation } = asked();
     const passedOn = run.request('n1', 'n2', operation);
     run.deliver(passedOn);
     run.deliver(run.reply(run.deliverCopy(passedOn), REFUSED));
-    run.reply(came, REFUSED);
+    run.reply(arrived, REFUSED);
     run.apply({ operation });
     expect(run.brokenRules).toEqual([]);
   });
 
   test('a follower must not reject a forwarded request that is still unanswered', () => {
-    const { run, came, operation } = asked();
+    const { run, arrived, operation } = asked();
     run.deliver(run.request('n1', 'n2', operation));
-    run.reply(came, REFUSED);
+    run.reply(arrived, REFUSED);
     run.apply({ operation });
     expect(run.brokenRules).toEqual(['refusal-is-final']);
   });
 
   test('a rejected read may appear in the log', () => {
-    const { run, came, operation } = asked(get());
-    run.reply(came, REFUSED);
+    const { run, arrived, operation } = asked(get());
+    run.reply(arrived, REFUSED);
     run.apply({ operation });
     expect(run.brokenRules).toEqual([]);
   });

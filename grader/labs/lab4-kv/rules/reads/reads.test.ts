@@ -1,9 +1,9 @@
 import type { NodeId, Plain } from '#harness';
 import { describe, expect, test } from 'vitest';
-import { get, LedRun, ok, put, REFUSED, UNKNOWN } from '../hand-written-run.ts';
+import { get, RunWithLeader, ok, put, REFUSED, UNKNOWN } from '../hand-written-run.ts';
 
 /** n1 has led term 1 for a while, and has committed an entry in it. */
-class ReadRun extends LedRun {
+class ReadRun extends RunWithLeader {
   #lastProposed = 0;
 
   constructor() {
@@ -18,8 +18,8 @@ class ReadRun extends LedRun {
 
   /** Emits a read that n1 answers only after committing `command`. */
   readWithEntry(command: Plain): this {
-    const came = this.deliver(this.request('c1', 'n1', get()));
-    this.propose(command).apply(command).reply(came, ok(null));
+    const arrived = this.deliver(this.request('c1', 'n1', get()));
+    this.propose(command).apply(command).reply(arrived, ok(null));
     return this;
   }
 
@@ -61,7 +61,7 @@ describe('reads-write-nothing', () => {
   });
 
   test('a new leader may put reads into the log, until one of its entries is committed', () => {
-    const run = new LedRun();
+    const run = new RunWithLeader();
     for (let i = 1; i <= 5; i++) {
       run.deliver(run.request('c1', 'n1', get()));
       const where = { index: i, term: 1 };
@@ -83,7 +83,7 @@ describe('reads-write-nothing', () => {
 
 describe('every-server-reads', () => {
   test.each([UNKNOWN, REFUSED])('reports a follower that replies $status to a read', (reply) => {
-    const run = new LedRun().wait(500);
+    const run = new RunWithLeader().wait(500);
     run.end(run.ask('c1', 'n2', get()), reply);
     expect(run.brokenRules).toEqual(['every-server-reads']);
     expect(run.violations[0]).toMatchObject({ node: 'n2' });
@@ -91,14 +91,14 @@ describe('every-server-reads', () => {
   });
 
   test('a follower may reject a write, or fail a read while the leader is new', () => {
-    const run = new LedRun();
+    const run = new RunWithLeader();
     run.end(run.ask('c1', 'n2', get()), UNKNOWN).wait(500);
     run.end(run.ask('c1', 'n2', put('v1.')), REFUSED);
     expect(run.brokenRules).toEqual([]);
   });
 
   test('a read may fail without a leader, or shortly after a fault', () => {
-    const run = new LedRun().wait(500).crash('n1').wait(10);
+    const run = new RunWithLeader().wait(500).crash('n1').wait(10);
     run.end(run.ask('c1', 'n2', get()), UNKNOWN);
     run.start('n1').heartbeat('n2', 2).wait(400);
     run.end(run.ask('c1', 'n2', get()), UNKNOWN);

@@ -62,12 +62,12 @@ describe('own-writes', () => {
 
 describe('answers-session-reads', () => {
   /** c1 writes v1, then makes a session read that reaches only n3 and times out. */
-  const readInVain = (patience: number, applied: readonly string[]): readonly string[] => {
+  const readUntilTimeout = (patience: number, applied: readonly string[]): readonly string[] => {
     const run = new SessionRun();
     const write = run.call('c1', put('v1.'));
-    const came = run.deliver(run.request('c1', 'n1', put('v1.'), 'a 1'));
+    const arrived = run.deliver(run.request('c1', 'n1', put('v1.'), 'a 1'));
     run.apply({ operation: put('v1.') }, applied);
-    run.deliver(run.reply(came, ok(null)));
+    run.deliver(run.reply(arrived, ok(null)));
     run.end(write, ok(null));
     const read = run.call('c1', get(), { ...SESSION, within: patience });
     run.deliver(run.request('c1', 'n3', get()));
@@ -75,11 +75,11 @@ describe('answers-session-reads', () => {
   };
 
   test('reports a server that is up to date with the clerk but does not answer', () => {
-    expect(readInVain(300, ['n1', 'n2', 'n3'])).toEqual(['answers-session-reads']);
+    expect(readUntilTimeout(300, ['n1', 'n2', 'n3'])).toEqual(['answers-session-reads']);
   });
 
   test('excuses a server that is behind, or that had too little time', () => {
-    expect(readInVain(300, ['n1', 'n2'])).toEqual([]);
-    expect(readInVain(100, ['n1', 'n2', 'n3'])).toEqual([]);
+    expect(readUntilTimeout(300, ['n1', 'n2'])).toEqual([]);
+    expect(readUntilTimeout(100, ['n1', 'n2', 'n3'])).toEqual([]);
   });
 });

@@ -52,8 +52,8 @@ describe('one-name-per-clerk', () => {
 describe('uses-given-name', () => {
   function registerAs(clientId: string): HandWrittenKvRun {
     const run = new HandWrittenKvRun(['c1'], ['n1', 'n2'], lab4Rules);
-    const came = run.deliver(run.send('c1', 'n1', 'RegisterClient', {}));
-    run.apply({ register: true }).reply(came, { status: 'ok', clientId });
+    const arrived = run.deliver(run.send('c1', 'n1', 'RegisterClient', {}));
+    run.apply({ register: true }).reply(arrived, { status: 'ok', clientId });
     return run;
   }
 

@@ -4,7 +4,7 @@ import type { Evidence } from '../../../../kit/monitor.ts';
 import { cite } from '../../../../kit/values.ts';
 import { Rules } from '../../../../kit/rules.ts';
 import { formatOperation } from '../../story/labels.ts';
-import { sessionsIn } from './memory-rules.ts';
+import { sessionsIn } from './eviction-rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { AppliedEntry, ReplyEvent, RunWatcher } from '../facts/run-facts.ts';
 import { identifySession } from './session-rules.ts';
@@ -53,7 +53,7 @@ class OldSessionsRule extends Rules<Context> {
     const before = this.#spans.get(clientId);
     if (before && before.to >= index) return;
     this.#spans.set(clientId, { from: index, proof: answers, ...before, to: index });
-    const known = before ? this.#findKnownTogether() : [];
+    const known = before ? this.#findConcurrentSessions() : [];
     const [oldest] = known;
     if (!oldest || known.length <= MAX_KEPT_SESSIONS) return;
     const text =
@@ -66,7 +66,7 @@ class OldSessionsRule extends Rules<Context> {
    * Returns the largest set of sessions kept at once, sorted by first use. Returns an empty list if
    * there are too few sessions to exceed the limit.
    */
-  #findKnownTogether(): readonly Span[] {
+  #findConcurrentSessions(): readonly Span[] {
     const spans = [...this.#spans.values()].filter(({ from, to }) => to > from);
     if (spans.length <= MAX_KEPT_SESSIONS) return [];
     const ordered = spans.toSorted((one, other) => one.from - other.from);

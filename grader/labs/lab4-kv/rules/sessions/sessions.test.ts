@@ -206,8 +206,8 @@ describe('keeps-recent-sessions', () => {
 
   test('a client that registers and then makes a call counts as one session', () => {
     const registerAndCall = (run: HandWrittenKvRun, id: string): void => {
-      const came = run.deliver(run.send('c2', 'n1', 'RegisterClient', {}));
-      run.apply({ register: true }).reply(came, { status: 'ok', clientId: id });
+      const arrived = run.deliver(run.send('c2', 'n1', 'RegisterClient', {}));
+      run.apply({ register: true }).reply(arrived, { status: 'ok', clientId: id });
       run.complete('c2', put(`v${id}.`, `y${id}`), null, `${id} 1`);
     };
     for (const [others, broken] of [
@@ -232,8 +232,8 @@ describe('keeps-recent-sessions', () => {
 
   test('a newly registered session must not expire', () => {
     const run = afterOthers(25);
-    const came = run.deliver(run.send('c1', 'n1', 'RegisterClient', {}));
-    run.apply({ register: true }).reply(came, { status: 'ok', clientId: '27' });
+    const arrived = run.deliver(run.send('c1', 'n1', 'RegisterClient', {}));
+    run.apply({ register: true }).reply(arrived, { status: 'ok', clientId: '27' });
     run.exchange(run.request('c1', 'n1', get(), '27 1'), EXPIRED);
     expect(run.brokenRules).toEqual(['keeps-recent-sessions']);
   });

@@ -23,14 +23,14 @@ export const raftRulesMonitor: MonitorFactory = {
           const known = servers.map((id) => groups.get(id)).find((one) => one !== undefined);
           groups.set(node, known ?? kvRaftMonitor.create(context));
           groups.get(node)?.observe({ ...event, name: 'servers', data: servers });
-        } else if (isOfRaft(event)) groups.get(node)?.observe(event);
+        } else if (isRaftEvent(event)) groups.get(node)?.observe(event);
       },
     };
   },
 };
 
 /** Filters out messages that aren't part of Raft. All other events pass. */
-function isOfRaft(event: TraceEvent): boolean {
+function isRaftEvent(event: TraceEvent): boolean {
   if (event.type !== 'send' && event.type !== 'deliver') return true;
   return (parseRequest(event.message) ?? parseReply(event.message)) !== undefined;
 }

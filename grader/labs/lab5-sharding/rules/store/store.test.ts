@@ -22,9 +22,9 @@ function complete(
   session: string,
 ): HandWrittenShardRun {
   const call = run.call(client, operation);
-  const came = run.deliver(run.request(client, group, operation, session));
+  const arrived = run.deliver(run.request(client, group, operation, session));
   run.apply({ operation, session: toSession(session) }, [group]);
-  run.deliver(run.reply(came, ok(answer)));
+  run.deliver(run.reply(arrived, ok(answer)));
   return run.end(call, ok(answer));
 }
 
@@ -62,8 +62,8 @@ describe("Lab 4's rules across several groups", () => {
     const run = start();
     const operation = append('v1.', 'd');
     run.call('c1', operation);
-    const came = run.deliver(run.request('c1', 'g2', operation, 'x 1'));
-    run.reply(came, { status: 'not-leader' });
+    const arrived = run.deliver(run.request('c1', 'g2', operation, 'x 1'));
+    run.reply(arrived, { status: 'not-leader' });
     const data = { index: 1, command: { operation, session: toSession('x 1') } };
     const applied = { type: 'probe', at: 0, node: 'g2', life: 1, name: 'apply', data } as const;
     const [violation] = run.emit(applied).violations;

@@ -54,13 +54,13 @@ export function explainError(error: TransactionError, history: History): Explana
 
 /** Names transactions by client, as `c1`, or as `c1 (at 431 ms)` if that would be ambiguous. */
 function createNamer(all: readonly Transaction[], history: History): (one: Transaction) => string {
-  const areClear = new Set(all.map(({ client }) => client)).size === new Set(all).size;
+  const areClientsDistinct = new Set(all.map(({ client }) => client)).size === new Set(all).size;
   return (one) =>
-    areClear ? one.client : `${one.client} (at ${formatMs(history.get(one)?.at ?? 0)})`;
+    areClientsDistinct ? one.client : `${one.client} (at ${formatMs(history.get(one)?.at ?? 0)})`;
 }
 
 function explainCycle(cycle: readonly Dependency[], history: History): Explanation {
-  const returned = findReturnedValue(cycle, history);
+  const returned = findReappearedValue(cycle, history);
   if (returned) return returned;
   const transactions = cycle.map(({ before }) => before);
   const name = createNamer(transactions, history);
@@ -85,7 +85,7 @@ function describeDependency(
 }
 
 /** Detects a read of a key's old value after an earlier read had already seen the new one. */
-function findReturnedValue(
+function findReappearedValue(
   cycle: readonly Dependency[],
   history: History,
 ): Explanation | undefined {

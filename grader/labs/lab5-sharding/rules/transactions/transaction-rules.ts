@@ -106,7 +106,7 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
     const error = this.#checker.answer(one, answers);
     if (!error) return;
     const { rule, text, transactions } = explainError(error, this.#history);
-    const inOrder = transactions.toSorted((a, b) => this.#placeOf(a) - this.#placeOf(b));
+    const inOrder = transactions.toSorted((a, b) => this.#timeOf(a) - this.#timeOf(b));
     // The locks that this client was told about but ignored.
     const locks = this.#obstacles.findLocks(node, this.#history.get(one)?.at ?? at);
     this.report(rule, node, text, [
@@ -115,7 +115,7 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
     ]);
   }
 
-  #placeOf(one: Transaction): number {
+  #timeOf(one: Transaction): number {
     const { at = 0, endedAt = at } = this.#history.get(one) ?? {};
     return endedAt;
   }

@@ -3,7 +3,7 @@ import type { EventOf, Plain, RpcMessage } from '#harness';
 import type { Index } from '#lab3';
 import type { Session } from '../../../../../labs/lab4-kv/types.ts';
 import { formatOperation } from '../../story/labels.ts';
-import { operationsIn, parseGivenName } from '../../story/wire.ts';
+import { operationsIn, parseAssignedId } from '../../story/wire.ts';
 import { cite, formatMs, isFields } from '../../../../kit/values.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
@@ -14,10 +14,10 @@ import { identifySession } from './session-rules.ts';
 const RULES = ['keeps-recent-sessions'] as const;
 type Context = RuleContext<typeof RULES>;
 
-export const memoryRules = {
+export const evictionRules = {
   rules: RULES,
   watch(context: Context, facts: RunFacts): RunWatcher {
-    const rule = new MemoryRule(context, facts);
+    const rule = new EvictionRule(context, facts);
     return {
       onEvent: (event) => event.type === 'send' && rule.observeRegistration(event),
       onFirstApplied: (entry) => rule.recordEntry(entry),
@@ -38,7 +38,7 @@ type EntryUses = {
   readonly registrations: number;
 };
 
-class MemoryRule extends RulesWithFacts<Context, RunFacts> {
+class EvictionRule extends RulesWithFacts<Context, RunFacts> {
   /** The latest confirmed use of each session, by client ID. */
   readonly #confirmed = new Map<string, SessionUse>();
   /** The index of each request's first entry. Late duplicates don't count as using the session. */
@@ -46,7 +46,7 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
   /** The highest applied index when each RegisterClient request was sent, by call number. */
   readonly #registering = new Map<number, Index>();
   /** For each client ID, an index known to precede its registration. */
-  readonly #namedAfter = new Map<string, Index>();
+  readonly #registeredAfter = new Map<string, Index>();
   readonly #uses: EntryUses[] = [];
 
   observeRegistration(event: EventOf<'send'>): void {
@@ -54,10 +54,10 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
     const { kind, method, call = 0 } = (message ?? {}) as Partial<RpcMessage>;
     if (method !== 'RegisterClient') return;
     if (kind === 'rpc') return void this.#registering.set(call, this.facts.lastApplied);
-    const clientId = parseGivenName(message);
+    const clientId = parseAssignedId(message);
     const index = this.#registering.get(call);
     if (index === undefined || clientId === undefined) return;
-    this.#namedAfter.set(clientId, index);
+    this.#registeredAfter.set(clientId, index);
     this.#confirm(clientId, index, cite(event, `registers client ${clientId}`));
   }
 
@@ -118,7 +118,7 @@ class MemoryRule extends RulesWithFacts<Context, RunFacts> {
 
   /** Whether a client registered after `index`, and so is already counted as a registration. */
   #isNewerThan(index: Index, client: string): boolean {
-    return (this.#namedAfter.get(client) ?? -1) >= index;
+    return (this.#registeredAfter.get(client) ?? -1) >= index;
   }
 }
 

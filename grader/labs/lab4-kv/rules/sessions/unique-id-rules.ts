@@ -5,7 +5,7 @@ import type { RuleContext } from '../rule-texts.ts';
 import type { RunWatcher } from '../facts/run-facts.ts';
 import {
   identifyOperation,
-  isOfSameClerk,
+  isFromSameClerk,
   type SentRequest,
   type StoreCall,
 } from '../facts/store-calls.ts';
@@ -15,7 +15,7 @@ const RULES = ['one-name-per-clerk'] as const;
 /** The first call and request that tied a client ID to a clerk. */
 type Owner = { readonly call: StoreCall; readonly request: SentRequest };
 
-export const nameRules = {
+export const uniqueIdRules = {
   rules: RULES,
   watch({ report }: RuleContext<typeof RULES>): RunWatcher {
     /** The call that made each operation, or undefined if several calls did. */
@@ -32,7 +32,7 @@ export const nameRules = {
         if (!session || operation.op === 'get' || call?.clerk === undefined) return;
         const owner = owners.get(session.clientId);
         if (!owner) return void owners.set(session.clientId, { call, request });
-        if (isOfSameClerk(owner.call, call)) return;
+        if (isFromSameClerk(owner.call, call)) return;
         const text =
           `${describeClerk(call)} used the client ID ${session.clientId}, and so did ` +
           `${describeOwner(owner.call, call)}. The servers can't tell them apart.`;

@@ -14,10 +14,10 @@ import { identifyOperation } from '../facts/store-calls.ts';
 const RULES = ['restores-its-state'] as const;
 type Context = RuleContext<typeof RULES>;
 
-export const copyRules = {
+export const restoreRules = {
   rules: RULES,
   watch(context: Context): RunWatcher {
-    const rules = new CopyRules(context);
+    const rules = new RestoreRules(context);
     return {
       onEvent: (event) => event.type === 'probe' && rules.observeRestore(event),
       onFirstApplied: (entry) => rules.recordEntry(entry),
@@ -36,7 +36,7 @@ type LoggedWrite = {
   confirmed?: { readonly value: Value; readonly event: ReplyEvent['event'] };
 };
 
-class CopyRules extends Rules<Context> {
+class RestoreRules extends Rules<Context> {
   readonly #writes = new Map<Key, LoggedWrite[]>();
   /** Each request's first entry, or undefined if a request without a session has several. */
   readonly #byRequest = new Map<string, LoggedWrite | undefined>();

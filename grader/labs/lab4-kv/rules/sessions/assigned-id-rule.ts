@@ -2,12 +2,12 @@
 import type { MonitorFactory } from '../../../../kit/monitor.ts';
 import { cite } from '../../../../kit/values.ts';
 import { formatOperation } from '../../story/labels.ts';
-import { parseClientRequest, parseGivenName } from '../../story/wire.ts';
+import { parseClientRequest, parseAssignedId } from '../../story/wire.ts';
 import type { RuleContext } from '../rule-texts.ts';
 
 const RULES = ['uses-given-name'] as const;
 
-export const givenNameMonitor: MonitorFactory = {
+export const assignedIdMonitor: MonitorFactory = {
   rules: RULES,
   create({ report }: RuleContext<typeof RULES>) {
     const given = new Set<string>();
@@ -15,7 +15,7 @@ export const givenNameMonitor: MonitorFactory = {
       observe(event) {
         if (event.type !== 'send') return;
         const { node, to, message } = event;
-        const name = parseGivenName(message);
+        const name = parseAssignedId(message);
         if (name !== undefined) given.add(name);
         const { operation, session } = parseClientRequest(message)?.args ?? {};
         if (!operation || !session || given.has(session.clientId)) return;
