@@ -45,7 +45,7 @@ test.each(LABS)("a new suite's copy of a $id scenario keeps its ending and setup
     expect([Boolean(scenario.finalCheck), scenario.variesSetup]).toEqual([true, true]);
 });
 
-test('a copy of a built-in scenario gets a warning unless it asks for the final check', async () => {
+test('a copy of a built-in scenario gets a warning unless it has a final check', async () => {
   const folder = createTestFolder('copy-');
   writeStandaloneSuite(findLab('lab6'), folder);
   const warn = async () => findCopiesWithoutEnding(await loadSuite(folder, LABS));
