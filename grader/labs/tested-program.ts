@@ -1,4 +1,4 @@
-/** Which program the open tests run, if it is not the one under `labs/`. */
+/** Lets the open tests run a program other than the one under `labs/`. */
 import { LABS, type Lab } from './index.ts';
 
 /** An environment variable passes the choice on to vitest's worker processes. */

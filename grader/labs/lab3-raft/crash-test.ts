@@ -1,4 +1,6 @@
-/** Raft in the crash test: a command is acknowledged when a server has applied it. */
+/**
+ * The crash test's Raft workload. A command counts as acknowledged once a server has applied it.
+ */
 import type { BootRealNode, NodeId, Plain } from '#harness';
 import type { Command, Index, Proposed } from '../../../labs/lab3-raft/types.ts';
 import type { ClusterApi, CrashTest, CrashTestClient } from '../../kit/cluster-lab.ts';
@@ -7,10 +9,10 @@ import { createServerBoot } from './story/boot.ts';
 
 const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 const PAUSE = 20;
-/** How long to wait for an entry to be applied. It may never be, if its leader was deposed. */
+/** How long to wait for an entry to be applied. A deposed leader's entry may never be applied. */
 const MAX_WAIT_MS = 1500;
 
-/** Adds `waitForCommand` to what a server's `start` returned. */
+/** Returns a boot function for a Raft server that has an extra `waitForCommand` method. */
 export function createWaitingBoot(program: NodeProgram, role: Plain): BootRealNode {
   return (env, life) => {
     const applied = new Map<Index, Command>();

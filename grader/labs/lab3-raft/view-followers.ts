@@ -20,7 +20,10 @@ export type Followers = { readonly [node: NodeId]: Follower };
 /** Caps the pending requests per follower, since an unreachable one never answers any. */
 const MAX_OPEN = 32;
 
-/** @returns the same object if the request changes nothing, like most heartbeats */
+/**
+ * Updates `followers` for a request that the leader sends. Returns the same object if nothing
+ * changes, as with most heartbeats.
+ */
 export function followRequest(followers: Followers, event: EventOf<'send'>): Followers {
   const request = parseRequest(event.message);
   if (!request || request.method === 'RequestVote') return followers;
@@ -41,7 +44,7 @@ export function followRequest(followers: Followers, event: EventOf<'send'>): Fol
   return { ...followers, [event.to]: { matchIndex, nextIndex, open: stillOpen } };
 }
 
-/** @param term the leader's term; replies from other terms are ignored */
+/** Updates `followers` for a reply. Ignores replies whose term isn't the leader's `term`. */
 export function followAnswer(
   followers: Followers,
   term: Term,

@@ -12,7 +12,7 @@ export const declaration = defineMutant({
 class Mutant extends RaftServer {
   #leaderships: Leadership[] = [];
 
-  /** Keeps the votes after winning, so that each further vote wins the election again. */
+  /** Bug: keeps the votes after winning, so each further vote makes the server leader again. */
   protected override countVotes(): void {
     const { votes } = this;
     super.countVotes();

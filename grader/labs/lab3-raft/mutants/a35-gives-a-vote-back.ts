@@ -3,7 +3,9 @@ import type { RequestVoteArgs, RequestVoteReply } from '../../../../labs/lab3-ra
 import { RaftServer } from '../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from './shared/start-with.ts';
 
-/** `3a-one-vote` passes without faults: it takes a duplicated request to expose this bug. */
+/**
+ * Only a duplicated request exposes this bug, so the mutant passes `3a-one-vote` without faults.
+ */
 export const declaration = defineMutant({
   mistake:
     'After a repeated vote request, a server clears its vote and also votes for the next ' +
@@ -13,7 +15,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RaftServer {
-  /** The last term in which the candidate it voted for repeated its request. */
+  /** The last term in which the candidate in `votedFor` repeated its vote request. */
   #lostIn = 0;
 
   protected override onRequestVote(args: RequestVoteArgs): RequestVoteReply {

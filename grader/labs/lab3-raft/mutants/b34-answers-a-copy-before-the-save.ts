@@ -8,7 +8,10 @@ export const declaration = defineMutant({
   rule: 'term-durable',
 });
 
-/** Batches simultaneous changes into one save. Only the handler that starts it waits for it. */
+/**
+ * Batches simultaneous changes into one save. The bug is that only the first handler in a batch
+ * waits for the save, so the others reply before their changes are durable.
+ */
 class Mutant extends RaftServer {
   saves = 0;
   batch: Promise<void> | undefined;

@@ -16,7 +16,7 @@ class Mutant extends RaftServer {
     const proposed = super.propose(command);
     if (!proposed || !this.#hasRestarted) return proposed;
     this.stepDown();
-    this.electionDeadline += 400; // Another server goes first.
+    this.electionDeadline += 400; // Let another server start the next election.
     return proposed;
   }
 }

@@ -11,7 +11,10 @@ export const declaration = defineMutant({
   rule: 'next-index-backs-off',
 });
 
-/** Followers reject requests that start inside their snapshot, and hints can raise nextIndex. */
+/**
+ * Bug: followers reject a prevLogIndex that their snapshot covers, yet their conflict hints can
+ * send the leader back to such an index. The leader follows every hint, even a forward one.
+ */
 const decisions: typeof raftDecisions = {
   ...raftDecisions,
   matches: (log, { prevLogIndex, prevLogTerm }) => termAt(log, prevLogIndex) === prevLogTerm,

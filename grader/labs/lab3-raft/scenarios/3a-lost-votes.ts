@@ -26,7 +26,7 @@ export default defineScenario({
     story.note(`Every vote request is lost until each server has campaigned in ${TERMS} terms.`);
     nemesis.drop(matchRequests('RequestVote'));
     await story.until(asked, 14_000);
-    // With pre-vote, not every timeout leads to an election.
+    // Wait longer if the program uses pre-vote, since not every timeout then starts an election.
     if (!asked() && story.design.preVotes > 0) await story.until(asked, 46_000);
     const fewest = Math.min(...[...terms.values()].map(({ size }) => size));
     story.witness('candidates', asked(), `a server asked in only ${fewest} terms`);

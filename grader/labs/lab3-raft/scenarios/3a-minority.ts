@@ -22,7 +22,7 @@ export default defineScenario({
     });
     const partition = nemesis.beginFault({ kind: 'halves', groups });
     const duration = dice.between(1200, 2000);
-    // A minority would never get past a pre-vote, and so would never count real votes.
+    // Let pre-votes cross the partition, or the minority would never get to count real votes.
     if (await story.until(() => story.design.preVotes > 0, duration)) {
       story.note('Pre-votes now cross the partition, but only the two servers can exchange votes.');
       partition.end();

@@ -29,7 +29,8 @@ export default defineScenario({
       let stale = false;
       story.on('deliver', ({ from, message }) => {
         const term = parseRequest(message)?.args.term ?? 0;
-        // A leader that hears from nobody may step down by itself, so any message counts.
+        // A leader that hears from nobody may step down by itself. In that case, any message from
+        // it satisfies the witness.
         const leads = isFromLeader(message) && term < story.highestTerm();
         stale ||= from === old && (leads || way === 'isolate' || isUnaware);
       });

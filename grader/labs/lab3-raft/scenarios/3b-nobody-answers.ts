@@ -9,7 +9,8 @@ export default defineScenario({
   note: '12-raft-log#budgets',
   shape: 'story',
   extraRules: ['sends-heartbeats', 'few-messages'],
-  // Twice what two followers need for 80 commands and 45 heartbeats; 20 may be in flight.
+  // Allows twice the messages that two followers need for 80 commands and 45 heartbeats, and 20
+  // rapid retries to a follower that isn't replying.
   options: { messages: 500, unanswered: 20 },
   witnesses: {
     away: 'a leader applied forty commands and stayed leader while one follower did not reply',

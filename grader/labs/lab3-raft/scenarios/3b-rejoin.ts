@@ -40,7 +40,7 @@ async function deposeAndRejoin(
   story.witness(how, accepted.length > 1 && next !== undefined);
   await story.sleep(dice.between(0, 100));
   await reachAgreement(story);
-  // By now, even a slow server knows that it has been replaced.
+  // The old leader must refuse this: by now, even a slow server knows that it was replaced.
   await story.propose(old);
   return accepted;
 }

@@ -44,7 +44,8 @@ export default defineScenario({
     await sleepThroughFaults(story, BUSY);
     while (applied < 30 && waitsForWitnesses(story) && story.now() < 4 * BUSY)
       await reachAgreement(story, 1, BUSY);
-    // With long election timeouts, the scheduled crash may come before anything is applied.
+    // Crash a server now if the scheduled crash came before anything was applied, which can happen
+    // with long election timeouts.
     if (!hasCrashed) story.crash(...[...used].slice(0, 1));
   },
 });

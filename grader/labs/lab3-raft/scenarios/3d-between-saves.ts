@@ -22,7 +22,8 @@ function crashAtSave(story: RaftStory, node: NodeId, cause: Cause): { disarm(): 
       armed = true;
     });
     story.on('send', ({ node: from, message }) => {
-      // The server rejected the snapshot as stale, so its next save would be for an election.
+      // Cancel the crash if the server rejects the snapshot as stale, because its next save would
+      // then be for an election.
       const answer = from === node ? parseReply(message) : undefined;
       if (answer?.method === 'InstallSnapshot' && answer.reply.term > term) armed = false;
     });

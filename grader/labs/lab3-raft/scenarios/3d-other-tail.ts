@@ -26,7 +26,8 @@ export default defineScenario({
     story.note(`${old} is cut off, and accepts commands that reach no other server.`);
     const term = story.leaderTerm();
     const cut = nemesis.isolate(old);
-    // A leader needn't save an entry until it counts its own copy, so its disk may lack these.
+    // Take the last index from `propose`, not from the disk: a leader needn't save an entry until
+    // it counts its own copy.
     let oldTail = 0;
     for (let n = dice.integer(1, 4); n > 0; n--)
       oldTail = (await story.propose(old))?.index ?? oldTail;

@@ -47,7 +47,7 @@ export default defineScenario({
       story.witness('restored', name === 'apply' && restored.has(node));
     });
     story.on('crash', () => story.witness('crash'));
-    // Nine out of ten runs are walks.
+    // Nine out of ten runs use `walkCluster` instead of random faults.
     if (isNthSeed(story, 1)) await injectRandomFaults(story);
     else story.witness('leaders', (await walkCluster(story, { snapshots: true })) >= 3);
   },

@@ -35,7 +35,7 @@ export default defineScenario({
     story.witness('answered', await (reads[1] ?? false));
     await story.sleep(dice.between(0, 600));
     cut.end();
-    // The replies that would confirm this read come from servers that know of the new leader.
+    // The replies to `old` must not confirm this read, since their senders know of the new leader.
     void readFrom(story, old);
     await story.healCluster();
     const last = await story.proposeToLeader();

@@ -54,7 +54,7 @@ export default defineScenario({
     const load = startTraffic(story, { gap: 40 });
     await story.healCluster();
     if (seedNumber(story) % 4 === 2) {
-      // A leader may wait until the newcomer has all entries, so no new ones are proposed.
+      // Stop proposing, because a leader may delay a change until the new server has caught up.
       load.stop();
       story.note('From now on, a round trip takes almost 100 ms.');
       beginSlowCalm(story, SLOW_NETWORK);

@@ -25,7 +25,7 @@ export default defineScenario({
     const rest = story.otherServers(first, 'n5');
     // The first leader adds n5, and only n5 receives the change.
     const cut = nemesis.beginFault({ kind: 'halves', groups: [[first, 'n5'], rest] });
-    // The others may elect a leader before the first one accepts the change.
+    // Read the term now: the others may elect a leader before `first` accepts the change.
     const above = story.leaderTerm();
     const noOps = rest.map((id) => withholdNoOp(story, id));
     const added = await requestChange(story, first, all);

@@ -69,9 +69,9 @@ function nextConfiguration(
 }
 
 /**
- * Changes the configuration to `servers`, one server at a time. Returns false on timeout. A new
- * leader must first commit an entry from its own term, so if it refuses a change, it gets a single
- * command.
+ * Changes the configuration to `servers`, one server at a time. Returns false on timeout. If a
+ * leader refuses a change, this proposes one command, because a new leader must first commit an
+ * entry from its own term.
  */
 export async function changeServersTo(
   story: RaftStory,

@@ -56,8 +56,8 @@ export async function disruptLeadersUntil(story: RaftStory, until: Millis): Prom
 }
 
 /**
- * Whether this run keeps going until its witnesses are met. A program with long election timeouts
- * does little in a swarm's fixed time, and extending every run would slow down grading.
+ * Whether to extend this run until its witnesses (coverage conditions) are met. A program with long
+ * election timeouts needs the extra time. Only some runs get it, to keep grading fast.
  */
 export const waitsForWitnesses = (story: RaftStory): boolean =>
   isNthSeed(story, 1) || isNthSeed(story, 7);

@@ -18,7 +18,7 @@ export class DesignTracker {
   isSticky = false;
   /** The number of PreVote requests so far. */
   preVotes = 0;
-  /** The last RequestVote that each server has received, until the server reaches its term. */
+  /** Each server's last received RequestVote. Removed once the server adopts the request's term. */
   readonly #voteRequests = new Map<NodeId, VoteRequest>();
 
   observe(event: TraceEvent): void {

@@ -1,6 +1,7 @@
 /**
  * The final check of a scenario: the servers must elect a leader, catch up with it, and agree on a
- * new command. Failures are reported by the rules, so the timeouts here are longer than theirs.
+ * new command. Its timeouts are longer than the rules' deadlines, so that a rule reports any
+ * failure first.
  */
 import type { Millis, NodeId } from '#harness';
 import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
@@ -29,7 +30,8 @@ export async function runFinalCheck(story: RaftStory, scenario: Scenario): Promi
   const isTimerSeed = scenario.shape === 'swarm' && seedNumber(story) % 5 === 4;
   const hasPuppets = story.members().length > story.serverIds.length; // Puppets are silent now.
   if ((isTimerSeed || hasPuppets) && step >= 'A3') await checkTimers(story);
-  // Rejoining requires step A3, and also step D2 if the leader compacts its log.
+  // Steps A2 and D1 skip the bare majority check. Rejoining afterward requires step A3, and also
+  // step D2 if the leader compacts its log.
   if (endsWithBareMajority(story, scenario) && step !== 'A2' && step !== 'D1')
     await checkBareMajority(story, scenario);
   else await checkAgreement(story, scenario, SETTLING_TIME);
@@ -73,7 +75,7 @@ async function checkTimers(story: RaftStory): Promise<void> {
 }
 
 async function checkBareMajority(story: RaftStory, scenario: Scenario): Promise<void> {
-  // An unfinished membership change would leave it unclear which servers are a majority.
+  // Let any membership change finish first, so that it's clear which servers form a majority.
   if (story.hasMembership) await checkAgreement(story, scenario, SETTLING_TIME);
   const majority = keepBareMajority(story, [story.members()]);
   story.note(`Final check: ${majority.core.toSorted().join(', ')} must make progress alone.`);
@@ -101,7 +103,10 @@ async function checkAgreement(story: RaftStory, scenario: Scenario, settle = 0):
   }
 }
 
-/** Waits without proposing, since a command would mask a leader that ignores idle followers. */
+/**
+ * Waits for the followers to catch up. Proposes nothing, because a new command would mask a leader
+ * that ignores idle followers.
+ */
 async function waitForCatchUp(story: RaftStory, leader: NodeId): Promise<void> {
   const [servers, index] = [findAvailable(story), story.lastApplied(leader)];
   const isOver = (): boolean => story.isApplied(index, servers) || !story.isLeader(leader);

@@ -3,7 +3,7 @@ import type { FaultKind, Millis, NodeId } from '#harness';
 import { drawDuration } from '../../../kit/wide/index.ts';
 import type { RaftStory } from './raft-story.ts';
 
-/** `env.rpc.call` gives up after 7 s, even on a slow clock. */
+/** Longer than the 7 s after which `env.rpc.call` gives up, even on a slow clock. */
 const OVER_RPC_TIMEOUT: Millis = 7500;
 
 /** Pauses all servers until every pending RPC times out. This is very cheap to simulate. */

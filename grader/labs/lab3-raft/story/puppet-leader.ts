@@ -20,7 +20,10 @@ export type LogTerms = readonly Term[];
 export const repeatTerm = (count: number, term: Term): LogTerms =>
   Array.from({ length: count }, () => term);
 
-/** At even indexes, all leaders have the same command, as if a client had retried it with each. */
+/**
+ * Returns the command for a log position. At even indexes it is the same in every term, as if a
+ * client had retried the command with each leader.
+ */
 const commandAt = (index: Index, term: Term): string =>
   index % 2 === 0 ? `x${index}` : `x${index}.${term}`;
 

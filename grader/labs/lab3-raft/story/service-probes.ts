@@ -1,7 +1,10 @@
 import type { LifeHandle } from '#harness';
 import type { Command, Index, Snapshot } from '../../../../labs/lab3-raft/types.ts';
 
-/** The rules need numbers. Throwing here makes the error point to the program's faulty call. */
+/**
+ * Throws unless `value` is a number, which the rules require. Checking during the call makes the
+ * stack trace point to the program's faulty code.
+ */
 function assertNumber(call: string, name: string, value: unknown): void {
   if (typeof value === 'number') return;
   const type = value === null ? 'null' : typeof value;

@@ -10,7 +10,7 @@ const MAX_COPIES = 12;
 export const varyClusterSize = (story: RaftStory): number =>
   story.vary('cluster size', [3, 2, 4, 3, 5]);
 
-/** The number of committed entries that a follower has yet to apply. */
+/** Picks, by seed, how many committed entries a follower has yet to apply. */
 export const varyBacklog = (story: RaftStory): number => story.vary('backlog', [0, 40, 0, 75]);
 
 export type LastDisturbance = 'none' | 'late repeats' | 'restart' | 'snapshot and restart';
@@ -19,9 +19,9 @@ export type LastDisturbance = 'none' | 'late repeats' | 'restart' | 'snapshot an
 export const survivesRestart = (step: string): boolean =>
   step === 'A4' || step.startsWith('C') || step >= 'D3';
 
-/** What the final check does to a cluster that has recovered, before checking it again. */
+/** Picks the fault that the final check injects into a recovered cluster before rechecking it. */
 export function varyLastDisturbance(story: RaftStory, scenario: Scenario): LastDisturbance {
-  // Randomized scenarios have their own restarts and late copies, which these would displace.
+  // Skip randomized scenarios: this fault would displace their own restarts and late duplicates.
   if (scenario.shape === 'swarm') return 'none';
   const step = lastStepOf(scenario);
   const pick = story.vary<LastDisturbance>('last disturbance', [

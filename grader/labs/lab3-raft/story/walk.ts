@@ -212,7 +212,10 @@ class Walk {
   }
 }
 
-/** Favors three servers, where a few moves are enough to make all the logs diverge. */
+/**
+ * The cluster sizes to pick from. Three is favored, because a few moves are then enough to make all
+ * the logs diverge.
+ */
 const SIZES = [3, 3, 3, 3, 3, 3, 4, 5, 5];
 
 /** Starts a cluster, runs a walk, and returns the number of elections won. Leaves faults active. */
@@ -221,7 +224,8 @@ export async function walkCluster(
   { snapshots }: { readonly snapshots: boolean },
 ): Promise<number> {
   const { dice } = story;
-  // A snapshot from within `apply` can end at an entry of an older term.
+  // Some runs also take snapshots from within `apply`, since those can end at an entry from an
+  // older term.
   const options = snapshots && dice.chance(0.3) ? { snapshotEvery: dice.integer(1, 4) } : {};
   const servers = story.startServers(dice.pick(SIZES), options);
   const walk = new Walk(story);

@@ -8,7 +8,10 @@ import type { RaftStory, ServerOptions } from './raft-story.ts';
 const LARGEST_COMMAND = 'c'.repeat(3990);
 const LARGEST_BALLAST = 31_900;
 
-/** Favors small clusters, which are cheaper to simulate and more sensitive to a single fault. */
+/**
+ * Picks a cluster size. Favors small clusters, which are cheaper to simulate and more sensitive to
+ * a single fault.
+ */
 export const drawClusterSize = (dice: Dice): number => dice.pick([2, 3, 3, 3, 3, 4, 4, 5, 6, 7]);
 
 export function drawSnapshotOptions(dice: Dice): ServerOptions {
@@ -19,7 +22,10 @@ export function drawSnapshotOptions(dice: Dice): ServerOptions {
   };
 }
 
-/** Raft must treat commands as opaque, so some are falsy, repeated, or resemble its own data. */
+/**
+ * Picks a random command. Some are falsy, repeated, or resemble Raft's own data, to check that the
+ * program treats commands as opaque.
+ */
 function drawCommand(story: RaftStory, dice: Dice): Plain {
   const kind = dice.uniform();
   if (kind < 0.55) return story.nextCommand();

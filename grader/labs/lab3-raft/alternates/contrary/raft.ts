@@ -98,7 +98,7 @@ class Contrary extends Server implements Raft {
     peer.asked = false;
     if (reply.success) return this.#matched(id, peer, term, end);
     if (prevLogIndex !== peer.next - 1) return;
-    // Back up halfway to the last known match, or halfway to the start of the log if that is later.
+    // Back up halfway to the last known match or the start of the log, whichever is later.
     const low = prevLogIndex > journal.before ? Math.max(peer.match, journal.before) : peer.match;
     peer.next = low + 1 + Math.floor((prevLogIndex - low) / 2);
     if (prevLogIndex > peer.match) this.#tell(id, peer, term);

@@ -23,7 +23,7 @@ export async function replicateTo(
     const { snapshot } = server;
     const behind = table.next(peer) <= server.log.base && snapshot !== undefined;
     const beat = env.sleep(HEARTBEAT_INTERVAL);
-    // A reply that arrives after the heartbeat interval is still processed.
+    // Wait at most one heartbeat interval for the reply. A later reply is still processed.
     const round = behind
       ? install(server, table, peer, term, snapshot)
       : append(server, table, peer, term);

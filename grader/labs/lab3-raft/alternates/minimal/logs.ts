@@ -15,7 +15,7 @@ export const termAt = (log: LogCell, index: Index): Term | undefined =>
 export const after = (log: LogCell, index: Index, most: number): readonly Entry[] =>
   log.entries.slice(index - log.lastIncludedIndex, index - log.lastIncludedIndex + most);
 
-/** Writes an entry and drops any later ones. Returns undefined if it is present or compacted. */
+/** Writes an entry and drops later ones. Returns undefined if it's already stored or compacted. */
 export function put(log: LogCell, index: Index, entry: Entry): LogCell | undefined {
   const place = index - log.lastIncludedIndex - 1;
   if (place < 0 || log.entries[place]?.term === entry.term) return undefined;

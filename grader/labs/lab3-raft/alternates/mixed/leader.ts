@@ -14,7 +14,7 @@ import {
   type Step,
 } from './state.ts';
 
-/** How long a leader may delay saving its entries, in ms. Its copy doesn't count until saved. */
+/** How long a leader may delay saving its entries, in ms. Only saved copies count in a quorum. */
 const LEISURE = 5;
 
 function request(state: State, { next }: Peer): Request {

@@ -46,9 +46,9 @@ function compact(state: State, index: Index, data: RaftCells['snapshot']['data']
 }
 
 /**
- * Prepends a save of any changes, so that they are durable before the other effects reveal them.
- * Proposals and heartbeats (`lazy`) defer saving the log. A reply does save it, because the
- * leader's copy may be needed for a majority.
+ * Prepends a save effect, so that changes are durable before other effects reveal them. With `lazy`
+ * (proposals and heartbeats), the log isn't saved yet. It is saved when a reply arrives, because
+ * the leader's copy may then be needed for a majority.
  */
 function kept(before: State, { state, effects }: Step, lazy: boolean): Step {
   const cells: Partial<RaftCells> = {};

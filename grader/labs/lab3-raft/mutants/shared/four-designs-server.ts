@@ -32,7 +32,7 @@ export class FourDesignsServer extends MembershipServer {
     this.electionDeadline = this.env.now() + MIN_TIMEOUT * (1 + this.env.random());
   }
 
-  /** `leadership` sets nextIndex before the append, so the first heartbeat carries the no-op. */
+  /** Appends a no-op. nextIndex is initialized beforehand, so the first heartbeat carries it. */
   protected override becomeLeader(
     leadership: Leadership = new MembershipLeadership(this),
   ): Leadership {

@@ -6,7 +6,7 @@ import {
 import { Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
 import { entriesFrom, termAt } from '../../../../../solutions/lab3-raft/log.ts';
 
-/** Omits the solution's assertion, so a wrong nextIndex reaches the wire, where rules see it. */
+/** Omits the solution's nextIndex assertion, so that the rules get to see the bad request. */
 export class UncheckedLeadership extends Leadership {
   protected override appendEntriesArgs(nextIndex: Index): AppendEntriesArgs {
     const { env, log, commitIndex } = this.server;

@@ -151,7 +151,7 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
   // ---- counts-by-newest ----
 
   checkCommitted(server: ServerState, index: Index, now: Evidence): void {
-    // A newer configuration may be in memory only.
+    // Check only servers that have led. Skip unsaved logs, which may hold a newer configuration.
     if (server.termsLedInThisLife.size === 0 || !server.isLogExact) return;
     const configuration = this.#newest(server);
     if (index <= this.#committedBound(server, configuration)) return;
@@ -206,8 +206,8 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
   ): void {
     const { id, life, leadingTerm: term } = server;
     if (term === 0 || server.knownTerm > term || servers.includes(id)) return;
-    // A later configuration may have added the server again. A restarted server applies the old one
-    // once more.
+    // Ignore the removal if the log has a later configuration, which may have added the server
+    // back. This happens when a restarted server replays its log.
     if (this.#newest(server).index > index) return;
     this.#removedLeaders.set(server, { index, life, term, awake: server.awakeTime(now.at), now });
   }

@@ -14,7 +14,7 @@ const ALL = [n1, n2, n3, n4, n5];
 /** Creates a configuration command. */
 const of = (...servers: readonly NodeId[]) => ({ servers });
 
-/** n1 leads term 1, elected by n2; `x` is on the disks of both, and applied by n1. */
+/** Returns a run in which n1 leads term 1, n1 and n2 have saved `x`, and n1 has applied it. */
 function led(members: readonly NodeId[] = [n1, n2, n3]): {
   run: HandWrittenRaftRun;
   log: readonly Entry[];

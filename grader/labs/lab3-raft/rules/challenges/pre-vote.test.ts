@@ -54,7 +54,7 @@ test('a leader that still has a majority must not cast the deciding pre-vote', (
   };
   expect(deposedAfter(40)).toEqual(['refuses-while-led']);
   expect(deposedAfter(400)).toEqual([]);
-  // It may have stepped down (check quorum) just before its only reply arrived.
+  // Not a violation: n1 may have stepped down (check quorum) just before its only reply arrived.
   expect(deposedAfter(40, beat(createRun()))).toEqual([]);
 });
 

@@ -25,7 +25,7 @@ type OpenRead = {
   readonly configurations: (readonly NodeId[])[];
 };
 
-/** Half of the servers suffice: the others are then too few to elect a leader. */
+/** Whether at least half of the servers have confirmed, leaving too few to elect a new leader. */
 const isEnough = (confirmers: ReadonlySet<NodeId>, servers: readonly NodeId[]): boolean =>
   servers.filter((id) => confirmers.has(id)).length >= servers.length / 2;
 

@@ -18,9 +18,14 @@ type AppliedEntry = { readonly index: number; readonly event: EventOf<'probe'> }
 type OpenRead = {
   readonly node: NodeId;
   readonly event: EventOf<'invoke'>;
-  /** The highest entry that any server had applied when the read began, which must be committed. */
+  /**
+   * The highest entry that any server had applied when the read began. It is known to be committed.
+   */
   readonly known: AppliedEntry | undefined;
-  /** Whether there were no faults and the server had applied an entry from the term it leads. */
+  /**
+   * Whether the read must succeed: there were no faults when it began, and the server had applied
+   * an entry from the term it leads.
+   */
   readonly mustAnswer: boolean;
   /** The call numbers of the requests that the server has sent since the read began. */
   readonly requests: Set<number>;
@@ -81,7 +86,10 @@ class ReadRules extends Rules<Context> implements Monitor {
     this.#forgetLeaders();
   }
 
-  /** Only a request that a server sends after a read has begun can confirm that read. */
+  /**
+   * Records a reply for the violation report, noting if its request was sent before the read began.
+   * Such a reply can't confirm the read.
+   */
   #delivered({ node, from, message }: EventOf<'deliver'>): void {
     const reply = parseReply(message);
     if (!reply) return;

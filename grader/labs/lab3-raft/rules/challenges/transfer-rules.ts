@@ -55,7 +55,10 @@ function recordRequest(transfer: Transfer, { node, message, at }: EventOf<'send'
     transfer.stage = method;
 }
 
-/** A slow reply doesn't count, because the leader may already have given up on the transfer. */
+/**
+ * Marks a TimeoutNow call as answered. Slow replies are ignored, because the leader may already
+ * have given up on the transfer.
+ */
 function recordReply({ from, unanswered }: Transfer, event: EventOf<'deliver'>): void {
   const { kind, call } = isFields(event.message) ? event.message : {};
   const isPrompt = event.at - (unanswered.get(call) ?? -Infinity) < HEARTBEAT_INTERVAL;
@@ -84,7 +87,7 @@ class TransferRules extends Rules<Context> implements Monitor {
       this.#onTransferCall(event);
   }
 
-  /** Restarts the transfer's time window, because its timer couldn't fire during the pause. */
+  /** Restarts the transfer's time window after a pause, during which no timer could fire. */
   #resumed({ node, at }: EventOf<'resume'>): void {
     const request = this.#lastRequests.get(node);
     if (request) request.at = at;

@@ -29,7 +29,10 @@ const MAX_EARLIER_SLEEP = 10 * HEARTBEAT_INTERVAL;
 
 /** A simulation time, and the server's `awakeTime` at that point. */
 type ServerMoment = { readonly at: Millis; readonly awakeTime: Millis };
-/** `hadMajority`: a majority had recently replied, so the leader had no reason to step down. */
+/**
+ * The leader's last request to a follower. `hadMajority` is true if a majority had recently
+ * replied, so that the leader had no reason to step down.
+ */
 type LastSentRequest = ServerMoment & {
   readonly request: SentRequest;
   readonly hadMajority: boolean;

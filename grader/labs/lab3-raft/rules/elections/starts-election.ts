@@ -19,7 +19,10 @@ import { LONGEST_TIMEOUT, MAX_WAIT } from '../wire/wire.ts';
 const RULES = ['starts-election'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** The last event that may have reset the election timer, and the last request that didn't. */
+/**
+ * The last event that may have reset the election timer. `refused` is the last request that the
+ * server refused, which shouldn't reset the timer.
+ */
 type Wait = ServerMoment & {
   readonly life: number;
   /** Undefined if the wait began when the server started. */
@@ -74,7 +77,7 @@ class StartsElectionRule extends RulesWithFacts<Context, RunFacts> {
     if (members && !findNewestServers(server.disk, members).includes(server.id)) return wait;
     const since = findLastReset(server, wait);
     if (!since) return wait;
-    // A sleep that began on a slow clock isn't shortened when the clock is corrected.
+    // Use the slowest clock rate, since correcting a clock doesn't shorten a sleep in progress.
     const slowest = server.clock.slowestSince(server.startedAt);
     if ((server.awakeTime(at) - since.awake) * slowest > MAX_WAIT) this.#report(server, since, at);
     return wait;

@@ -1,6 +1,7 @@
 /**
- * A late election or heartbeat breaks only an efficiency rule, but a stopped timer is a liveness
- * bug. Any incoming message may postpone the timer here, so needless resets don't count.
+ * Detects a server whose election or heartbeat timer has stopped. That is a liveness bug, whereas a
+ * late timer breaks only an efficiency rule. Every incoming message restarts this rule's deadline,
+ * so a server that merely resets its timer too often isn't reported.
  */
 import type { Millis } from '#harness';
 import { cite, formatMs, proof } from '../../../../kit/values.ts';
@@ -29,7 +30,7 @@ function watch(context: RuleContext<typeof RULES>, facts: RunFacts): RunWatcher 
     const { id, clock, startedAt, disk } = server;
     const [last, now] = [findLastActivity(server), context.now()];
     if (!server.isUp || now - last.at <= MAX_SILENCE) return;
-    // A sleep that began on a slow clock isn't shortened when the clock is corrected.
+    // Use the slowest clock rate, since correcting a clock doesn't shorten a sleep in progress.
     if ((server.awakeTime(now) - last.awake) * clock.slowestSince(startedAt) <= MAX_SILENCE) return;
     if (facts.members && !findNewestServers(disk, facts.members).includes(id)) return;
     const text =

@@ -1,6 +1,6 @@
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
 
-/** The highest index that a majority of the servers has; 0 if too few of them are listed. */
+/** Returns the highest index on a majority of servers, or 0 if `indexes` has too few values. */
 export function majorityIndexOf(indexes: readonly Index[], servers: number): Index {
   // This runs on every acknowledgment, and for so few values counting is faster than sorting.
   let highest = 0;

@@ -60,8 +60,8 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   /**
-   * A leader that sends a snapshot cannot back off any further. Its requests until the reply are
-   * only heartbeats.
+   * Records a snapshot in flight. The leader can't back off any further, so its requests are
+   * treated as heartbeats until the follower replies.
    */
   recordInstall({ to, args, at }: SentRequest, server: ServerState): void {
     this.#installing.set(followerKey(server, args.term, to), { at, refused: 0 });
@@ -137,7 +137,8 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
       describeNeededSnapshot(server, from, prevLogIndex) ||
       describeHint('conflictIndex' in reply ? reply.conflictIndex : undefined, prevLogIndex);
     const success = this.#successes.find(server.id, from, term);
-    // The leader could always have fallen back to the last entry that the follower acknowledged.
+    // With no other cause to report, point to the last entry that the follower acknowledged, since
+    // the leader could always have fallen back to it.
     const isAhead = !cause && success !== undefined && success.index < prevLogIndex;
     const text =
       `${server.id} kept sending prevLogIndex ${prev} to ${from} for ${formatMs(at - first.at)}, ` +
@@ -145,7 +146,7 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
       describeRefusedEntry(this.facts.server(from), prevLogIndex) +
       (isAhead ? describeLastSuccess(from, success) : cause);
     const acknowledgment = isAhead ? this.#successes.prove(server.id, from, success.index) : [];
-    // A deposed leader is right to ignore the last refusal. Its mistake was to repeat the request.
+    // A deposed leader is right to ignore the last refusal, so highlight the first one instead.
     const isDeposed = server.newestHeardTerm > term;
     const focus = acknowledgment[0] ?? (isDeposed ? first : undefined);
     const proof = [...acknowledgment, first, citeRequest(request), last]

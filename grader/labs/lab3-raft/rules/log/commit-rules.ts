@@ -115,7 +115,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const { id, campaigns, knowledge, diskAtStart } = server;
     const campaign = campaigns.get(term);
     const ack = knowledge.acksOf(term).get(to);
-    // A restarted server that ignores its snapshot breaks other rules.
+    // Skip a restarted server that ignores its snapshot, since other rules report that bug.
     if (leaderCommit < diskAtStart.view.base.index) return;
     if (!campaign || !ack || leaderCommit >= Math.min(campaign.appliedAtStart, ack.index)) return;
     const text =
@@ -131,7 +131,8 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
 
   reportTooFar(server: ServerState, index: Index, term: Term, now: Evidence): void {
     const { highestClaim } = server.knowledge;
-    // A leader counts acknowledgments. A deposed leader relies on leaderCommit.
+    // Report a leader for miscounting acknowledgments, unless it has been deposed and may have
+    // taken the index from another leader's leaderCommit.
     if (
       server.termsLedInThisLife.has(term) &&
       (server.knownTerm <= term || highestClaim.commit < index)

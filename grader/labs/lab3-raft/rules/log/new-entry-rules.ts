@@ -57,7 +57,7 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     }
   }
 
-  /** The first entry after a snapshot must follow the last entry of the snapshot. */
+  /** Checks that the first entry kept after a snapshot follows the snapshot's last entry. */
   checkRetainedEntries(saved: DurableSave): void {
     const { server, event } = saved;
     const { view } = server;
@@ -118,7 +118,7 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     this.report('log-matching', id, text, [first, now]);
   }
 
-  /** New entries must have the index at which their leader sent them, and follow the same entry. */
+  /** Checks that a new entry has the same index and predecessor as when its leader sent it. */
   #checkPosition({ server, event, before }: DurableSave, fresh: Index): void {
     const { id, view } = server;
     const entry = view.entryAt(fresh);

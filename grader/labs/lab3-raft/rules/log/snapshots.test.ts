@@ -24,7 +24,7 @@ const snapshotAt = (index: number, term = 1, data: unknown = stateAfter(index)) 
   data,
 });
 
-/** n1 leads term 1 with x1 to x4, n2 has them, and both have applied three; n3 has nothing. */
+/** n1 leads term 1. n1 and n2 have x1 to x4 and have applied up to x3. n3's log is empty. */
 function applied(): { run: HandWrittenRaftRun; log: readonly Entry[] } {
   const run = new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
   let log: readonly Entry[] = [];

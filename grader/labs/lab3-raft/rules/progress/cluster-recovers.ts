@@ -1,6 +1,7 @@
 /**
- * The backstop for the other liveness rules, which excuse a cluster whenever its leader or its
- * membership changes. The limits here are generous, but only a fault restarts them.
+ * Checks that the cluster eventually recovers. This backs up the other liveness rules, which excuse
+ * a cluster whenever its leader or membership changes. Its deadlines are generous, but only a fault
+ * restarts them.
  */
 import type { Millis } from '#harness';
 import type { Command, Index, Term } from '../../../../../labs/lab3-raft/types.ts';
@@ -21,10 +22,10 @@ import { proveStuck, ReplicationTrail } from './explain-stuck.ts';
 const RULES = ['cluster-recovers'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** In a bare majority, one server may be the only one that can win, so elections take longer. */
+/** This limit is long because, in a bare majority, only one server may be able to win. */
 const MAX_TIME_WITHOUT_LEADER: Millis = 15_000;
 export const MAX_STALL: Millis = 5000;
-/** An election may replace an accepted entry, but not this many times in a row. */
+/** The limit on consecutive terms whose accepted entries are replaced after an election. */
 const MAX_WASTED_TERMS = 5;
 const CHECK_INTERVAL: Millis = 500;
 
@@ -91,7 +92,10 @@ class RecoveryRule extends RulesWithFacts<Context, RunFacts> {
     this.calm.refusal = undefined;
   }
 
-  /** `accepts-proposals` excuses every refusal in a cluster whose membership can change. */
+  /**
+   * Reports a leader that keeps refusing proposals. This covers clusters whose membership can
+   * change, which `accepts-proposals` doesn't check.
+   */
   checkRefusal({ id, challenges }: ServerState, command: Command, event: NodeEvent): void {
     const { request, since } = this.calm;
     if (this.facts.world.calmSince !== since || request?.from !== id) return;

@@ -75,7 +75,10 @@ export function describePendingCopy(
         'reply.';
 }
 
-/** What a server was doing when it removed entries without a conflict. Begins with a space. */
+/**
+ * Describes what a server was doing when it removed entries without a conflict. Begins with a
+ * space.
+ */
 export function describeLossCause(
   server: ServerState,
   lost: Index,
@@ -135,7 +138,10 @@ export function describeRequestOrder(
   );
 }
 
-/** Rules out reasons that a server might have had to refuse a vote. Begins with a space. */
+/**
+ * Returns a hint that explains why the server's likely reason for refusing a vote isn't valid.
+ * Begins with a space.
+ */
 export function describeVoteRefusal(
   { server, delivery: { request, at }, reply }: SentReply,
   firstMembers: readonly NodeId[] | undefined,
@@ -156,7 +162,7 @@ export function describeVoteRefusal(
   return ` ${id} has had no leader ${since}, so it may not ignore a candidate's term.`;
 }
 
-/** What a follower has at the index that it refused; begins with a space. */
+/** Describes what a follower's log holds at the index it refused. Begins with a space. */
 export function describeRefusedEntry({ id, view }: ServerState, prevLogIndex: Index): string {
   const term = view.termAt(prevLogIndex);
   if (prevLogIndex > view.lastIndex)

@@ -133,7 +133,10 @@ function reportTooManyBytes(
 
 // ---- Retries to a silent server ----
 
-/** A retry sooner than this is rapid. Allows heartbeats at three times the recommended rate. */
+/**
+ * A retry counts as rapid if it comes sooner than this. The value allows heartbeats at three times
+ * the recommended rate.
+ */
 const MIN_RETRY_GAP = HEARTBEAT_INTERVAL / 3;
 
 /** Returns a key for detecting retries. Requests that start with the same entry share a key. */
@@ -219,8 +222,8 @@ function duplicateHeartbeatRule(context: Context): RunWatcher {
 }
 
 /**
- * Points out if two votes arrived as far apart as the duplicate heartbeats, which suggests that
- * each vote started a heartbeat loop. Begins with a space.
+ * Returns a hint if the gap between two votes equals the gap between the duplicate heartbeats,
+ * which suggests that each vote started a heartbeat loop. Begins with a space.
  */
 function describeVoteGap({ campaigns }: ServerState, term: Term, gap: Millis): string {
   const votes = [...(campaigns.get(term)?.granted ?? [])];

@@ -50,7 +50,7 @@ class EagerLeadership extends MembershipLeadership {
   }
 }
 
-/** As eager as the contract allows: short election timeouts, and a candidate that keeps asking. */
+/** As eager as the contract allows: uses short election timeouts, and resends vote requests. */
 class ChattiestServer extends MembershipServer {
   protected override resetElectionTimer(): void {
     this.electionDeadline = this.env.now() + ELECTION_TIMEOUT_MIN + 150 * this.env.random();

@@ -13,7 +13,10 @@ import type { Leadership, Follower } from '../../../../../solutions/lab3-raft/le
 
 /** A read sends no messages of its own. It waits for replies to later heartbeats. */
 class Waiting extends TransferableLeadership {
-  /** How many reads preceded each request, and each follower's newest answered request. */
+  /**
+   * The number of reads that had started when each request was sent. `#answered` has that number
+   * for the newest request that each follower has answered.
+   */
   readonly #sentAfter = new WeakMap<AppendEntriesArgs, number>();
   readonly #answered = new Map<Follower, number>();
   #reads = 0;
