@@ -32,7 +32,7 @@ const WITH_NUMBERS = /^\D*(\d\d?)([-/.])(\d\d?|\p{L}+)\2((?:\d\d){1,2})(?![\d:])
 const FIRST_YEAR = 2025;
 /** Thai dates use the Buddhist era, in which 2026 is `2569` or `69`. */
 const BUDDHIST_YEAR = /^(25)?(6[89]|[78]\d)$/;
-/** Chinese, Japanese and Korean put the year first, even in a date with dots. */
+/** Detects Chinese, Japanese and Korean dates, which put the year first even if they use dots. */
 const EAST_ASIAN = /[\p{sc=Han}\p{sc=Hangul}]/u;
 
 /** Year, month, day, and the text after them. */

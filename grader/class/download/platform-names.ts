@@ -67,7 +67,10 @@ function parseMoodle(name: string): ParsedName | undefined {
   return { sender, attempt: key, upload: stripArchiveExtension(upload) === '' ? '' : upload };
 }
 
-/** The word before the timestamp is "attempt", translated into the course's language. */
+/**
+ * Matches a Blackboard file name. Accepts any word before the timestamp, because Blackboard
+ * translates "attempt" into the course's language.
+ */
 const BLACKBOARD = /^(([^_]*_(.+?))_[\p{L}\p{M} ]+_(\d{4}(?:-\d\d){5}))(?:_(.+)|(\.txt)|\.zip)?$/su;
 
 /** Parses `Lab 1_ada_attempt_2026-03-04-10-12-33_lab1.zip`. The title and login may contain `_`. */
@@ -94,7 +97,10 @@ function parseBrightspace(name: string): ParsedName | undefined {
 /** Matches the name of a whole Blackboard download, which could be mistaken for an attempt. */
 const BLACKBOARD_DOWNLOAD = /^gradebook_.*_\d{4}(-\d\d){5}(\.zip)?$/s;
 
-/** File systems don't allow longer names, and the regular expressions would be slow on them. */
+/**
+ * The longest name that we try to parse. File systems don't allow longer names, and the regular
+ * expressions would be slow on them.
+ */
 const MAX_NAME_LENGTH = 500;
 
 /** Parses a platform-generated name. The student's original file name is always the last part. */

@@ -96,14 +96,20 @@ function restoreNames(parts: readonly NamedItem[]): Item[] {
   return items.filter((item) => !isReplaced(item));
 }
 
-/** Overrides modification times, which in a platform's download only show when it was unpacked. */
+/**
+ * Sets the modification time of an item and its contents. In a platform's download, the original
+ * times only show when the files were unpacked.
+ */
 const withTime = (item: Item, modified: number): Item => ({
   ...item,
   modified,
   list: (onCount) => item.list(onCount).map((inner) => withTime(inner, modified)),
 });
 
-/** The first line of Blackboard's receipt is `Name: Ada Lovelace (ada)`. */
+/**
+ * Reads the student's name and login from a Blackboard receipt, whose first line looks like
+ * `Name: Ada Lovelace (ada)`.
+ */
 async function readReceipt({ sender, item }: NamedItem): Promise<Sender> {
   const bytes = item.kind === 'file' && item.size < 100_000 && (await item.read().catch(() => ''));
   const [, start = '', login] = /^([^\n]*)\(([^()\n]+)\)\s*\n/.exec(String(bytes)) ?? [];
@@ -222,7 +228,10 @@ async function readFolder(folder: SubmissionFolder, download: Download, options:
     download.attempts.push(await readAttempt(parts, folder, options));
 }
 
-/** Prefixes a name with its folder if it occurs in several, as they may be different students. */
+/**
+ * If the same submission name appears in several folders, prefixes each one with its folder,
+ * because the submissions may be from different students.
+ */
 function makeNamesDistinct(attempts: readonly Attempt[]): Attempt[] {
   const findFolder = ({ paths }: Attempt): string => path.posix.dirname(paths[0] ?? '');
   const folders = new Map<string, Set<string>>();
@@ -252,7 +261,10 @@ function numberDuplicates(attempts: readonly Attempt[]): Attempt[] {
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Opens a folder or archive. Allows a zip over the per-student limit, as it may hold a class. */
+/**
+ * Opens a folder or archive. A zip may exceed the per-student size limit, because it could contain
+ * the whole class's submissions.
+ */
 async function openLarge(
   item: Item,
   opened: number[],

@@ -19,7 +19,10 @@ export class ChangedFileError extends GraderFault {
   }
 }
 
-/** Moving a folder away and back updates the folder's ctime, but leaves its files untouched. */
+/**
+ * Whether a file was modified or a folder was moved. Moving a folder away and back leaves its files
+ * untouched, so we detect that from the folder's ctime.
+ */
 const wasTouched = (before: fs.Stats, after: fs.Stats): boolean =>
   before.isDirectory()
     ? before.ctimeMs !== after.ctimeMs && before.mtimeMs === after.mtimeMs
@@ -53,8 +56,9 @@ export class FileGuard {
   }
 
   /**
-   * @throws ChangedFileError if a file differs before `work`, or is touched during it, even if the
-   * change is undone. This replaces any error from `work`, which the change may have caused.
+   * Runs `work`, checking the files before and after.
+   * @throws ChangedFileError if a file has already changed, or is modified during `work`, even
+   *   temporarily. This replaces any error from `work`, which the change may have caused.
    */
   async run<T>(work: () => Promise<T>): Promise<T> {
     const snapshot = [...this.#paths].map((file) => ({ file, before: this.#verify(file) }));

@@ -21,7 +21,7 @@ export type GradingInputs = {
   readonly guard: FileGuard;
 };
 
-/** These affect builds, but aren't part of the version, because they differ between installs. */
+/** Files that affect builds. The version hash omits them because they differ between installs. */
 const BUILD_FILES = ['package.json', 'tsconfig.json', INSTALLED_LIST];
 
 /** The error for a job whose course version differs from the version that was loaded. */
@@ -35,7 +35,10 @@ function wasTouchedSinceLoad(file: string): boolean {
   return ctimeMs > LOAD_STARTED_AT && ctimeMs <= Date.now();
 }
 
-/** A bundle loads all its code at startup. Without one, an import may pick up a temporary edit. */
+/**
+ * Whether the grader is running from a bundle, which loads all its code at once. Otherwise, an
+ * import could pick up an edit that is later undone, so we also compare modification times.
+ */
 const IS_BUNDLED = import.meta.url.endsWith('.mjs');
 
 const identifyContent = (file: string): string =>
@@ -52,10 +55,16 @@ function identifyUntouchedFiles(): Map<string, string> {
   }
 }
 
-/** Hashed on import. Without an earlier hash, a harmless `chmod` looks the same as an edit. */
+/**
+ * The course files' hashes at the time this module was imported. They let us tell a real edit from
+ * a harmless change such as `chmod`.
+ */
 const LOADED_CONTENTS = identifyUntouchedFiles();
 
-/** Rejects files that changed during startup: Node caches modules, and may have either version. */
+/**
+ * Throws if a file changed during startup, because we can't tell whether Node has cached the old or
+ * the new version.
+ */
 function assertUnchangedSinceLoad(files: readonly string[]): void {
   for (const file of files)
     if (wasTouchedSinceLoad(file) && LOADED_CONTENTS.get(file) !== identifyContent(file))

@@ -4,7 +4,7 @@ import { findMemoryLimit } from '../../engine/host/memory-limit.ts';
 /** How many hosts (sandboxed processes) a submission may use while it shares the machine. */
 export type HostShare = { hosts: number; onChange?: (hosts: number) => void };
 
-/** Starting a host costs about a second, so a core is reassigned only if it stays unused. */
+/** How long a core must be idle before it's reassigned. Starting a host takes about a second. */
 const REASSIGN_AFTER_MS = 2000;
 
 /**

@@ -1,7 +1,7 @@
 /**
- * An unrecognized word next to a student ID in a file name could be someone else's name, or just an
- * assignment title or group name. A platform names all files the same way, so the other submissions
- * show which it is.
+ * Decides whether an unrecognized word next to a student ID in a file name is someone else's name,
+ * or just an assignment title or group name. A platform names all files the same way, so we check
+ * what the other submissions have in the same position.
  */
 import type { Sender } from '../download/platform-names.ts';
 import { LONG_NUMBER, type Match } from './match-plain-name.ts';
@@ -12,8 +12,8 @@ const WORD = /[\p{L}\p{N}.+-]+@[\p{L}\p{N}.-]+|[\p{L}\p{M}\p{N}]+/gu;
 const GROUP = /\d|team|group|grup|groep|equip/;
 
 /**
- * A threshold for each position next to the ID. We assume that a position holds student names,
- * unless most submissions, and more than the threshold, have no roster name there.
+ * How many unrecognized names to tolerate in each position of a file name. We assume that a
+ * position holds student names, unless the unrecognized ones exceed this count and are a majority.
  */
 const THRESHOLDS = { Canvas: 1, before: 2, after: 0 };
 type WordsByPosition = Partial<Record<keyof typeof THRESHOLDS, string[]>>;

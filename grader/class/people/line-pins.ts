@@ -1,4 +1,7 @@
-/** A decision can refer to a student as `line 7` of the roster. This detects when that changes. */
+/**
+ * The instructor's decisions file can refer to a student by roster position, such as `line 7`. This
+ * module detects when a new roster has a different student on that line.
+ */
 import fs from 'node:fs';
 import * as z from 'zod';
 import { UsageError } from '../../engine/base/usage-error.ts';
@@ -18,7 +21,10 @@ const isSame = (one: Person, other: Person): boolean =>
 export const nameLinePins = (decisions: string): string =>
   `${decisions.replace(/\.\w+$/, '')}.lines.json`;
 
-/** Records who was on each cited roster line when first seen. Saved next to the decisions file. */
+/**
+ * Remembers which student was on a roster line when a decision first referred to that line. The
+ * data is saved next to the decisions file.
+ */
 export class LinePins {
   readonly file: string;
   readonly #pins: z.infer<typeof Pins> = {};

@@ -223,8 +223,8 @@ export function matchPlainName(people: People, name: string, context: NameContex
   const others = proven.length > 0 && canBeName ? findConflictingRows(people, rest, proven) : [];
   if (others.length > 0)
     return { kind: 'ambiguous', rows: [...new Set([...rows, ...others])], why: DISAGREEMENT };
-  // Ignore a course code before the lab's name, as in `cs425_lab1`. One may also precede a login,
-  // so the surrounding words are checked only next to a student number or an email address.
+  // Ignore a course code before the lab's name, as in `cs425_lab1`. Course codes can also precede
+  // logins, so only check the words next to a student number or an email address.
   const isTitle = (word: string): boolean =>
     /\d/.test(word) && (words[words.indexOf(word) + 1] ?? '').startsWith('lab');
   const hasNumber = proofs.some(

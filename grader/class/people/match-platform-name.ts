@@ -34,7 +34,10 @@ export function findNamedRows(people: People, name: string): NamedRows {
 /** How many of the download's names match the roster only as written, or only when reordered. */
 export type NameOrder = { readonly inOrder: number; readonly reordered: number };
 
-/** A platform uses one name order, so "Li Wei" matches Wei Li only if most names are reversed. */
+/**
+ * Matches a full name to the roster. A platform writes all names in the same order, so "Li Wei"
+ * matches Wei Li only if most names in the download are reversed too.
+ */
 function matchWholeName(people: People, name: string, order: NameOrder): Match {
   const { inOrder, reordered } = findNamedRows(people, name);
   const hasFixedOrder = /\p{Script=Latin}/u.test(name);
@@ -141,7 +144,8 @@ export function matchPlatformName(people: People, sender: Sender, order: NameOrd
   const label = matchLabel(people, sender, order);
   if ((platform === 'Canvas' || platform === 'Moodle') && columns[platform] !== undefined)
     return matchPlatformId(people, sender, label);
-  // The roster may use different IDs, such as the university's, which could match by coincidence.
+  // Accept an ID match only if the name agrees too (when the roster has names). The roster may use
+  // different IDs, such as the university's, which could match by coincidence.
   const numbered = number.length > 2 ? listRows(people.findId(number)) : [];
   const hasNames = columns.names.length > 0;
   const agreeing = numbered.filter((row) => !hasNames || label.rows.includes(row));

@@ -63,7 +63,7 @@ function matchTeamName(people: People, name: string): Match | undefined {
   return /\p{L}/u.test(bare) && bare.length > 1 ? matchGroup(people, bare) : undefined;
 }
 
-/** A name that is shared by more students than this is too common to suggest candidates. */
+/** Don't suggest candidates based on a name that more than this many students share. */
 const MAX_HINTS = 3;
 
 function findHints(people: People, { sender }: AuthorDetails): number[] {

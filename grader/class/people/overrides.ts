@@ -15,7 +15,10 @@ export type Override = Decision & {
 
 export const simplifyColumn = (name: string): string => name.toLowerCase().replaceAll(/\s/g, '');
 
-/** Spreadsheets save `+5` as `5` and `=68` as `68`, so setting a score requires the word "to". */
+/**
+ * Matches a score adjustment such as `+5`, `-5` or `to 68`. Setting a score requires the word "to",
+ * because spreadsheets save `+5` as `5` and `=68` as `68`.
+ */
 const POINTS = /^(?:(to) ?|([+-]) ?)?(\d+(?:[.,]\d\d?)?)$/i;
 
 /** Matches the notes that the command itself adds to the decisions file. */

@@ -51,7 +51,7 @@ export const countConflicts = (one: Cells, other: Cells): number =>
 const hasNoConflict = (one: Person, other: Person): boolean =>
   countConflicts(one.ids, other.ids) === 0;
 
-/** Tolerates a changed name or ID, as long as more details match than conflict. */
+/** Whether two people match in more details than they differ in, so a name or ID can change. */
 function isMostlyEqual(one: Person, other: Person): boolean {
   const ids = Object.values(other.ids);
   const shared = new Set(Object.values(one.ids).filter((id) => ids.includes(id))).size;

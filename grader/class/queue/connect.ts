@@ -106,7 +106,7 @@ function configurePostgres(url: string): object {
   return { connectionString: url, migrate: true, Client };
 }
 
-/** Each course version has its own queue, because different versions can give different scores. */
+/** Names the queue after the course version, since different versions can score differently. */
 const queueName = (course: string): string => `class-${course}`;
 
 /** A connection that doesn't reconnect. After a failure, the caller must open a new one. */
@@ -145,7 +145,10 @@ export function openQueue(url: string, course: string): QueueConnection {
   return opened;
 }
 
-/** Summarizes a driver error. Its message is empty if the host resolved to several addresses. */
+/**
+ * Summarizes a database driver error. Falls back to the error code, because the message is empty if
+ * the host name resolved to several addresses.
+ */
 export const describeQueueError = (error: unknown): string => {
   const { message, code } = error as NodeJS.ErrnoException;
   if (message?.includes('client password must be'))

@@ -33,7 +33,10 @@ function withoutReplay(row: GradedScenario): GradedScenario {
 const hideSecrets = (grade: Grade, suite: CustomSuite | undefined): Grade =>
   suite ? hideScenarios(grade, suite) : { ...grade, rows: grade.rows.map(withoutReplay) };
 
-/** The commands aren't wrapped, so that they can be copied into any shell. */
+/**
+ * Lists the commands that replay the failures on the student's computer. Long commands aren't
+ * wrapped, so that they can be pasted into any shell.
+ */
 function homeReplayLines(grade: Grade, kit: LabKit): string[] {
   const rows = new Set([findFirstFailure(grade, kit), ...grade.rows]);
   const commands = [...rows].flatMap((row) => row?.failure?.homeReplay ?? []);

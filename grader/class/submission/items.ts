@@ -53,7 +53,7 @@ function findKind(stats: fs.Stats): Item['kind'] {
   return stats.isFile() ? 'file' : 'other';
 }
 
-// Windows lacks the last two flags, so there we rely on `lstat` having detected any symlink.
+// Windows has no O_NOFOLLOW or O_NONBLOCK, so on Windows we rely on `lstat` to detect symlinks.
 const { O_RDONLY, O_NOFOLLOW = 0, O_NONBLOCK = 0 } = fs.constants;
 
 /** Reads at most `size` bytes, in case the file was replaced after its size was checked. */

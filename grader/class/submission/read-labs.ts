@@ -50,7 +50,10 @@ const isUntouched = ({ lab, files, refused }: Program): boolean =>
   refused === undefined &&
   Object.entries(files).every(([name, text]) => isSkeleton(lab, name, text));
 
-/** This is only a warning, because instructors submit the solution to test their platform setup. */
+/**
+ * Warns that a submission may be the reference solution. It isn't rejected, because instructors
+ * submit the solution to test their platform setup.
+ */
 const describeDebrief = ({ path }: Item): string =>
   `The code is next to ${quote(path)}, so it may be the course's reference solution.`;
 

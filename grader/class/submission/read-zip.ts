@@ -27,7 +27,7 @@ function trimTrailingBytes(zip: Buffer): Buffer {
   return zip.subarray(0, end + END_BYTES + zip.readUInt16LE(end + END_BYTES - 2));
 }
 
-/** A synchronous reader. yauzl's own takes two event loop iterations per entry. */
+/** Reads a zip from memory synchronously. yauzl's reader takes two event loop turns per entry. */
 class BufferReader extends yauzl.RandomAccessReader {
   readonly #bytes: Buffer;
 

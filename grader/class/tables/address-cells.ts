@@ -1,4 +1,7 @@
-/** Cell addresses are optional in xlsx, but the library that we read it with requires them. */
+/**
+ * Adds missing cell addresses to an xlsx sheet. The format makes them optional, but our xlsx
+ * library requires them.
+ */
 
 const ROW_OR_CELL = /<((?:\w+:)?(row|c))((?:\s[^<>]*)?\/?)>/g;
 const ADDRESS = /\sr\s*=\s*["']([A-Z]*)(\d+)["']/;

@@ -81,7 +81,10 @@ function parsePoints(text = ''): number | undefined {
   return whole === undefined ? undefined : Number(`${whole.replaceAll(/\D/g, '')}.${part}`);
 }
 
-/** Brightspace has `<Numeric MaxPoints:100>`, and Blackboard `[Total Pts: 100 Score] |66120`. */
+/**
+ * Extracts the maximum score from a column header, such as Brightspace's `<Numeric MaxPoints:100>`
+ * or Blackboard's `[Total Pts: 100 Score] |66120`.
+ */
 const MAXIMUM_IN_NAME =
   /MaxPoints:\s*([\d.,]+)|\[[^[\]:]*:[^[\]\d]*([\d.,]+)[^[\]]*\]\s*(?:\|\d+)?$/;
 

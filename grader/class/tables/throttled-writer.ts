@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 /** The pause after each write, as a multiple of the time that the write took. */
 const PAUSE_FACTOR = 20;
 
-/** Virus scanners and backup tools lock files only briefly, so a few retries are enough. */
+/** The delays between retries. Virus scanners and backup tools lock files only briefly. */
 const RETRY_PAUSES_MS = [100, 400, 1500];
 
 /** Throttles writes to a file, so that frequent updates take only a fixed share of the time. */

@@ -1,7 +1,4 @@
-/**
- * Matches the students in two grade tables, for `npm run class diff`. Each table has a *journal*
- * (a log of test results), and most also have a *ledger* (the saved students and their grades).
- */
+/** Matches the students in two grade tables, for `npm run class diff`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { parsePlainName, parsePlatformName } from '../download/platform-names.ts';
@@ -101,7 +98,10 @@ export function alignStudents(
     ...new Set([label ?? id, id, ...senderKeys]),
   ];
   for (const old of older) for (const key of listKeys(old)) addTo(oldByKey, key, old);
-  /** The fallback for `pairPeople`. Sender keys count only if either student has no label. */
+  /**
+   * Finds a student in the older table when `pairPeople` couldn't. A match on the submission name
+   * alone is accepted only if one of the two students was never matched to a roster.
+   */
   const findOlder = (current: GradedStudent): GradedStudent | undefined =>
     listKeys(current)
       .flatMap((key) => oldByKey.get(key) ?? [])

@@ -38,7 +38,10 @@ export const nameTarget = (
   only?: string,
 ): string => only ?? pieces.map((id) => lab.id + id.toLowerCase()).join('+');
 
-/** Whether two targets of a lab have a step in common. A single scenario may be in any step. */
+/**
+ * Whether two targets of a lab have a step in common. If `one` is a scenario ID, its step is
+ * unknown, so we assume that they do.
+ */
 export const isOverlapping = (one: string, other: string): boolean =>
   !TARGET_NAME.test(one) ||
   one.split('+').some((a) => other.split('+').some((b) => a.startsWith(b) || b.startsWith(a)));
@@ -103,8 +106,8 @@ export function listGradeItems(ledger: Ledger | undefined, journal: Journal): Gr
     const column = isInGradebook ? findTitle(showKey(columnKey)) : flags?.['column'];
     return assignment ? [{ columnKey, ...assignment, name, column, flags, latePolicy }] : [];
   });
-  // An old ledger can have several items in one column. Those that still have grades come first,
-  // and among them the suites, because the others may be due to a forgotten flag.
+  // An old ledger can have several items in one column. Prefer items that still have grades. Among
+  // those, prefer items graded with a suite, since a run without one may have been a mistake.
   const rank = ({ name, suite, columnKey }: GradeItem): number => {
     const index = ledger.assignments?.findIndex((one) => one.name === name) ?? -1;
     if (index >= 0) return index;

@@ -1,7 +1,6 @@
 /**
- * Rebuilds the saved state (`Ledger`) of a grade table that has none, from the log of grading
- * results (`Journal`). A cell that matches a logged score is treated as computed by the grader, and
- * any other as a manual grade. Each upload gets one `LedgerEntry` per lab.
+ * Rebuilds a grade table's missing ledger from the journal of grading results. A cell that matches
+ * a logged score is treated as computed by the grader, and any other cell as a manual grade.
  */
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';

@@ -1,7 +1,4 @@
-/**
- * Links each `Owner` (a student and their attempts) to their record in the ledger (saved state),
- * even if the roster has changed. The ledger also has an *entry* per attempt (upload) and lab.
- */
+/** Links each student to their saved record in the ledger, even if the roster has changed. */
 import type { Attempt } from '../download/read-download.ts';
 import type { MatchHistory, Owner, Owners } from '../people/find-owners.ts';
 import { pairPeople, type Person } from '../people/same-person.ts';
@@ -43,7 +40,7 @@ export function createOwnerFinder(records: Records): MatchHistory['findPreviousO
 
 export const NOT_ON_ROSTER = 'Not on this roster.';
 
-/** A placeholder for someone who was never on a roster, recognizable by its empty `twin`. */
+/** A placeholder for someone who was never on a roster. Only this one has an empty `twin` field. */
 const NEVER_ON_ROSTER: Person = { name: '', ids: {}, others: {}, twin: '' };
 
 export const wasOnRoster = ({ person }: StudentRecord): boolean =>

@@ -1,7 +1,6 @@
 /**
- * Merges the attempts (uploads) of earlier grading runs with those in the current download from the
- * course platform, so that a partial download loses no grades. The ledger (saved state) has an
- * entry per attempt and lab. A *grade item* is a lab or a separately graded part, such as `lab3a`.
+ * Merges the attempts (uploads) from earlier grading runs with those in the current download, so
+ * that grading a partial download loses no grades.
  */
 import { listReleasedTexts } from '../../engine/loader/skeletons.ts';
 import { listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
@@ -87,8 +86,8 @@ function findSameUpload(
   const digest = digestProgram(attempt, lab);
   const same = own.find((entry) => entry.digest === digest);
   if (same || attempt.parsed.labs[lab.id]?.refused === undefined) return same;
-  // The digest of a rejected upload includes our error message, which may be reworded between
-  // versions. That must not make the upload look new.
+  // Match a rejected upload by its download path instead. Its digest includes our error message, so
+  // rewording that message would make the upload look new.
   return own.find((entry) => entry.refused && entry.digest && entry.downloadPath === downloadPath);
 }
 

@@ -9,7 +9,7 @@ export type OutdatedGrade = {
   readonly downloadPath: string;
 };
 
-/** Compares a grade with the latest run into its column. */
+/** Whether a grade came from different tests than the latest run that filled its column. */
 function isOutdated(grade: SavedGrade, record: StudentRecord, { assignments }: Ledger): boolean {
   const { gradeItem, lab, columnKey, source, isFixed } = grade;
   const latest = assignments?.findLast((one) => one.lab === lab && one.columnKey === columnKey);
@@ -18,7 +18,7 @@ function isOutdated(grade: SavedGrade, record: StudentRecord, { assignments }: L
   return gradeItem !== latest.name || (source.version ?? latest.assumedVersion) !== latest.version;
 }
 
-/** Checks every column, because the instructor imports the whole table. */
+/** Lists the outdated grades in all columns, because the instructor imports the whole table. */
 export function listOutdatedGrades(ledger: Ledger): OutdatedGrade[] {
   const downloads = new Map(ledger.entries.map((entry) => [entry.number, entry.downloadPath]));
   return ledger.students.flatMap((record) =>

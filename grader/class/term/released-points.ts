@@ -17,8 +17,8 @@ const POINTS = new Map([
 ]);
 
 /**
- * Whether a column's results from 1.3.0 or 1.4.0 differ in points from the built-in tests. Such a
- * suite left no other trace if its folder was named like the lab.
+ * Whether a column's results from 1.3.0 or 1.4.0 have different point values than the built-in
+ * tests. This is the only way to detect such a suite if its folder had the same name as the lab.
  */
 export function hasOtherPoints(name: string, lines: readonly JournalLine[]): boolean {
   const points = POINTS.get(name);

@@ -20,11 +20,11 @@ export type Assignment<Target extends GradeTarget = GradeTarget> = {
   readonly target: Target;
   readonly settings: Settings;
   readonly suite: CustomSuite | undefined;
-  /** False if a flag selected different tests from those that the defaults prescribe. */
+  /** False if a flag selected tests other than the default ones. */
   readonly hasDefaultTests: boolean;
 };
 
-/** What applies when a flag is omitted. A handout or a grade table supplies these. */
+/** The defaults for omitted flags, which come from a handout or a grade table. */
 export type AssignmentDefaults = {
   readonly suiteFolder?: string | undefined;
   readonly salt?: string | undefined;
@@ -39,13 +39,20 @@ export function readHandoutDefaults(lab: Lab): AssignmentDefaults {
 export const listGradedLabs = (flags: SuiteFlags, typedSuite?: CustomSuite): readonly Lab[] =>
   typedSuite ? [typedSuite.lab] : flags['no-suites'] ? LABS : ASSIGNED_LABS;
 
-/** Suites of different labs can use the same ID, so the lab that was graded last comes first. */
+/**
+ * Finds the lab that has a scenario. Suites for different labs can use the same scenario ID, in
+ * which case the most recently graded lab wins.
+ */
 export function findLabOfScenario(labs: readonly Lab[], id: string | undefined): Lab | undefined {
   const matches = labs.filter((lab) => scenarioIds(lab).includes(id ?? ''));
   return findCurrentLab(matches) ?? matches[0];
 }
 
-/** Loads `--suites`, which a command needs first to interpret its arguments. @throws UsageError */
+/**
+ * Loads the suite that `--suites` names. Call this before interpreting the other arguments, which
+ * may refer to the suite.
+ * @throws UsageError
+ */
 export const loadTypedSuite = async ({ suites }: SuiteFlags): Promise<CustomSuite | undefined> =>
   suites === undefined ? undefined : loadSuite(resolveTypedPath(suites), LABS);
 

@@ -21,9 +21,11 @@ export type Conflict<Flag extends string = string> = { readonly flag: Flag } & (
 export type CommandDeclaration<Flag extends string = string> = {
   readonly purpose: string;
   /**
-   * What the command requires. `clone`: the course's tests or tools. `sources`: the source code of
-   * scenarios and solutions. `labs`: a student's labs. `program`: a student's labs, or a program
-   * named on the command line.
+   * What the command needs in order to run:
+   * - `clone`: the course's tests or tools
+   * - `sources`: the source code of the scenarios and solutions
+   * - `labs`: a student's labs
+   * - `program`: a student's labs, or a program named on the command line
    */
   readonly needs?: 'clone' | 'sources' | 'labs' | 'program';
   /** Example arguments for `npm run COMMAND`, each with a description. */

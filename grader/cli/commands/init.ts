@@ -119,7 +119,8 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
     hasSolutions: !flags['no-solutions'],
   };
   const files = await planWorkspace(choices);
-  // A packed suite comes from a student's `update`, which an instructor's mistake must not block.
+  // Don't check suites that are already packed. They come from a student running `update`, which
+  // must not fail because of an instructor's mistake.
   for (const suite of choices.suites.filter((one) => !isPacked(one)))
     for (const line of await precheckSuite(suite)) console.log(line);
   tryWriting(typed, () => writeWorkspace(folder, files));

@@ -108,9 +108,7 @@ async function runMechanicalMatrix(lab: Lab, flags: Flags<'matrix'>): Promise<nu
   return problems.length === 0 ? 0 : 1;
 }
 
-/**
- * `npm run matrix lab1 -- --waits` checks that added delays don't let a mutant evade its killers.
- */
+/** `npm run matrix lab1 -- --waits` checks that mutants are still caught when delays are added. */
 async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string): Promise<number> {
   const { mutant: word = '', minutes = Infinity } = flags;
   const mutants = (await loadMutants(lab)).filter(({ name }) => name.includes(word));

@@ -130,7 +130,10 @@ function readRunFlags(
   return { inspect, recordingScope: isWhole ? 'whole' : 'proof', to: flags.to };
 }
 
-/** A suite runs with full privileges, so a file that someone sent must not be able to choose it. */
+/**
+ * Returns the suite folder for a saved failure. Suites run with full privileges, so a failure file
+ * that may have come from someone else needs an explicit `--suites`, except for a default suite.
+ */
 function findSuiteFolder(word: string, suite: string, typed: string | undefined): string {
   if (typed !== undefined) return resolveTypedPath(typed);
   const folder = resolveDisplayPath(suite);
@@ -186,7 +189,11 @@ async function requestSavedReplay(word: string, flags: Flags<'replay'>): Promise
   return { id, lab, seed: savedSeed, options, known, savedFailure, run };
 }
 
-/** A built-in scenario that a handout's suite drops can still be replayed. @throws UsageError */
+/**
+ * Finds the assignment that contains a scenario. Falls back to the built-in tests, so that a
+ * scenario can be replayed even if the handout's suite omits it.
+ * @throws UsageError
+ */
 async function findAssignment(id: string, flags: Flags<'replay'>): Promise<Assignment> {
   const suite = await loadTypedSuite(flags);
   const labs = listGradedLabs(flags, suite);
@@ -223,7 +230,10 @@ async function requestScenarioReplay(id: string, flags: Flags<'replay'>): Promis
   };
 }
 
-/** Looks for a suite's first failing seed. A run with more seeds may have saved a later one. */
+/**
+ * Grades a suite's scenario to find its first failing seed. If none fails, falls back to a saved
+ * failure, which may come from a run with more seeds.
+ */
 async function findFailingSeed(
   id: string,
   { lab, suite, entry, base }: Pick<ReplayOptions, 'lab' | 'suite' | 'entry' | 'base'>,
@@ -244,7 +254,7 @@ async function findFailingSeed(
   }
 }
 
-/** An official report shows the shrunk run, so its replay command does too. */
+/** Shrinks a failure from an official grade, so that the replay matches the run in the report. */
 async function shrinkOfficialRun(
   request: ReplayRequest,
   key: string | undefined,
@@ -301,7 +311,7 @@ function timelineLines(
   const at = trace.run?.violation?.at;
   const whole = view.from !== undefined || view.to !== undefined || at === undefined;
   const around = whole ? {} : { around: { at, before: 40, after: 4 } };
-  // In a run that was stopped, the repetition is the interesting part.
+  // Don't collapse repeated events in a run that was stopped, since they show where it got stuck.
   const labels = {
     ...kit.labels,
     ...((!trace.run || trace.run.stretch) && { foldsRepeats: false }),
@@ -444,7 +454,7 @@ export async function replayCommand({ words, flags }: CommandLine<'replay'>): Pr
         style,
       ))
         print(line);
-      // On stderr, the warning isn't filtered out by `grep`.
+      // Print the warning to stderr, so that it's still visible if the output is piped to `grep`.
       createPrinter(style, console.error)(...missingPrintLines(drawn.tail, row.failure, style));
     }
     if (trace && flags.code) print(...codeLines(replayed, view, style), '');

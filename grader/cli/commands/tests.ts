@@ -45,7 +45,7 @@ async function updateSnapshots(): Promise<number> {
     .map((file) => file.replace('shared-tests.ts', ''));
   const check = (...args: string[]): Promise<number> =>
     runNodeScript(path.join(ROOT, 'grader/start.mjs'), ['check', ...args]);
-  // Pages quote the skeletons, so a student's work would end up in them.
+  // Stop if the skeletons were edited. The docs quote them, and would pick up a student's work.
   if ((await check('originals')) !== 0) {
     console.error('Nothing was updated.');
     return 1;

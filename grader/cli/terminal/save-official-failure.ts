@@ -8,7 +8,10 @@ import { visibilityOf } from '../../engine/suites/hide-scenarios.ts';
 import { listFailedSteps } from '../../formats/text/failures.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 
-/** Local grading doesn't use the official seeds, so it must not delete these failures. */
+/**
+ * Failures from official grades have their own folder, so that local grading, which uses different
+ * seeds, doesn't delete them.
+ */
 const OFFICIAL_FOLDER = path.join(GRADES_FOLDER, 'official');
 
 /**
@@ -29,6 +32,6 @@ export async function saveOfficialFailure(
     saveOtherReport({ ...createReport({ ...grade, rows }), failures });
     return true;
   } catch {
-    return false; // A replay also works in a read-only folder.
+    return false; // Ignore the error, so that replaying works in a read-only folder.
   }
 }

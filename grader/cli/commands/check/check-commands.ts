@@ -11,7 +11,10 @@ const START_FILE = 'grader/start.mjs';
 const BUNDLER_FILE = 'grader/bundled-cli.mjs';
 const START = `node ${START_FILE}`;
 
-/** npm reads its scripts before our code runs, so they have to duplicate the list of commands. */
+/**
+ * Checks that package.json has one script per command. The list has to be duplicated there, because
+ * npm reads it before our code runs.
+ */
 function checkScripts({ read }: FileTree): Problem[] {
   const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };
   const missing = Object.keys(COMMANDS)

@@ -13,7 +13,8 @@ const toWord = ({ name }: Check): string => name.replaceAll(' ', '-');
 export function checkCommand({ words, flags }: CommandLine<'check'>): Promise<number> {
   const { fix = false } = flags;
   const all = [
-    // `--fix` alone must never turn a student's work into the skeletons.
+    // Fix `originals` only if it's named explicitly. Otherwise, a plain `--fix` could save a
+    // student's work as the starter code.
     {
       name: 'originals',
       run: () => checkOriginals(readTree(ROOT), fix && words.includes('originals')),

@@ -48,7 +48,10 @@ export function describeFlagChanges(typed: Flags<'class'>, now: Cells, item?: Gr
   ];
 }
 
-/** Lists the flags that affect scores, aren't reused, and were passed last time but not now. */
+/**
+ * Lists the flags that the previous run passed and this run omits. Includes only flags that affect
+ * scores and aren't reused automatically.
+ */
 export const listOmittedFlags = (typed: Flags<'class'>, item?: GradeItem): string[] =>
   (['seeds', 'base'] as const)
     .filter((flag) => item?.flags?.[flag] && typed[flag] === undefined)

@@ -37,7 +37,10 @@ export type KnownTable = {
   readonly roster: Roster | undefined;
 };
 
-/** Returns the index of the item's column in the gradebook. Platforms may change its header. */
+/**
+ * Returns the index of the item's column in the gradebook. Falls back to a similar header, since
+ * the platform may rename the column.
+ */
 export function locateItem(
   { column, columnKey }: GradeItem,
   { roster }: KnownTable,
@@ -58,7 +61,7 @@ export const isInColumn = (item: GradeItem, { column }: ItemQuery, table: KnownT
 export const isSuiteGone = ({ suite }: GradeItem, { folder }: KnownTable): boolean =>
   suite?.path !== undefined && !fs.existsSync(path.resolve(folder, suite.path, 'lab.ts'));
 
-/** Finds a suite's item even after an edit, copy or move, without matching an unrelated suite. */
+/** Finds the grade item for a suite, even if the suite has been edited, copied or moved. */
 function findBySuite(
   items: readonly GradeItem[],
   { name, column }: ItemQuery,

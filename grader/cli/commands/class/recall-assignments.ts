@@ -191,7 +191,10 @@ function describeSeeds(
   return salt && !ledger && journal.lines.length > 0 ? [UNKNOWN_SEEDS] : [];
 }
 
-/** Version 1.5.0 changed how a salt selects seeds. A column must not switch in mid-term. */
+/**
+ * Keeps the old seeds for a column that was graded with the same salt before 1.5.0. That version
+ * changed how seeds are derived from a salt, and a column's seeds must not change mid-term.
+ */
 function keepLegacySeeds(settings: GradeSettings, item: GradeItem | undefined): GradeSettings {
   const { salt, ...others } = settings;
   if (!item || !salt) return settings;

@@ -3,11 +3,14 @@ import { hashVersion, nameTarget, type GradeItem } from '../../../class/term/gra
 import type { GradingSession } from '../../../class/term/open-session.ts';
 import type { RecalledAssignments } from './recall-assignments.ts';
 
-/** Whether the limited information in an old ledger shows that it used different tests. */
+/** Whether an item was graded with different tests, as far as an old ledger can tell. */
 const hasOtherTests = ({ suite, flags }: GradeItem, hasSuite: boolean, now: Cells): boolean =>
   Boolean(suite) !== hasSuite || hashVersion('', flags ?? now) !== hashVersion('', now);
 
-/** Saves a run's assignments. Regrading one student doesn't change what later runs reuse. */
+/**
+ * Saves this run's assignments in the ledger. A `--student` run keeps the previously saved suite
+ * and flags, so that it doesn't affect later runs.
+ */
 export function recordAssignments(
   { ledger, columns, selectedKeys }: GradingSession,
   { targets, settings, course, savedSuite, savedFlags }: RecalledAssignments,

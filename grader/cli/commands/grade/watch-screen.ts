@@ -8,7 +8,7 @@ import { toAscii, type TerminalStyle } from '../../../formats/text/terminal-styl
 import { hasFailed } from '../../../engine/grading/part-state.ts';
 
 const KEYS = 'r run again   f failing only   a all   h hint   o open the run   q quit';
-/** Below a report come a blank line, the keys and the status line. */
+/** The rows needed below a report: a blank line, the keyboard shortcuts and the status line. */
 const ROWS_BELOW = 3;
 const CLEAR_SCREEN = '\u001B[2J\u001B[3J\u001B[H';
 const CLEAR_LINE = '\r\u001B[2K';
@@ -72,7 +72,10 @@ export class WatchScreen {
     this.print([...lines, ...this.#repeatFailure(lines, failure), '']);
   }
 
-  /** If the failure would scroll away, repeats as much as fits, and the report's last line. */
+  /**
+   * If the failure would scroll off the screen, returns as much of it as fits, followed by the
+   * report's last line.
+   */
   #repeatFailure(lines: readonly string[], failure: readonly string[]): string[] {
     const { canRewriteLine, dim } = this.#style;
     const headline = failure.find((line) => line !== '');

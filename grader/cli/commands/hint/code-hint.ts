@@ -1,4 +1,4 @@
-/** The first hints about a violation: the student's code that led up to it. */
+/** Builds the first hints for a rule violation, which show the student's code that led to it. */
 import { BundleError } from '../../../engine/loader/bundle-submission.ts';
 import { SavedFailureError } from '../../../engine/saved/failure-format.ts';
 import { describeNoCode } from '../../../formats/text/code-lines.ts';

@@ -1,4 +1,4 @@
-/** Chooses a hint's topic from the last grading run. Pure. */
+/** Chooses a hint's topic from the last grading run, without side effects. */
 import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
 import type { Verdict } from '../../../engine/grading/score.ts';
 import { listRemainingRows } from '../../../engine/grading/remaining-rows.ts';
@@ -24,7 +24,7 @@ export type StepTopic = {
 /** A topic without a step has no hints, so only its opening is printed. */
 export type HintTopic = StepTopic | Pick<StepTopic, 'opening'>;
 
-/** The first error often causes the others. */
+/** How many errors to show. A few are enough, because the first often causes the others. */
 const MAX_ERRORS = 3;
 
 const describeUnreadable = (lab: Lab, errors: readonly string[]): HintTopic => ({

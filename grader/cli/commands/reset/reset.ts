@@ -31,7 +31,10 @@ function sayDone(kept: string | undefined): void {
   console.log(kept === undefined ? 'Done.' : `Done. Your previous files are in ${kept}.`);
 }
 
-/** `npm run reset [lab1] -- --given` needs no confirmation, since students shouldn't edit these. */
+/**
+ * `npm run reset [lab1] -- --given` restores the files that the course provides. It doesn't ask for
+ * confirmation, since students aren't supposed to edit those files.
+ */
 function restoreGivenFiles(words: readonly string[]): number {
   // Don't restore a lab whose whole folder was deleted.
   const present = LABS.filter((lab) => fs.existsSync(labFolder(lab)));

@@ -5,7 +5,10 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** Holds plan.json, plus a file named N with step N's new contents. Created by atomic rename. */
+/**
+ * The staging folder, which is created by an atomic rename. It contains plan.json and the new
+ * contents for each step, in a file named after the step's number.
+ */
 export const PREPARED_FOLDER = '.grades/update';
 
 /** Whether an untrusted relative path stays inside the folder and out of `.git`. */
@@ -33,7 +36,9 @@ function removeEmptyFolders(root, file) {
   }
 }
 
-/** Avoids `rmSync`, which silently deletes nothing in some versions of Node on Windows. */
+/**
+ * Deletes a file. Avoids `rmSync`, which silently does nothing in some Node versions on Windows.
+ */
 function removeFile(file) {
   try {
     fs.unlinkSync(file);
@@ -42,7 +47,7 @@ function removeFile(file) {
   }
 }
 
-/** Falls back to copying if the destination is on a different file system, such as a mount. */
+/** Moves a file. Falls back to copying if the destination is on a different file system. */
 function moveFile(prepared, destination) {
   try {
     fs.renameSync(prepared, destination);

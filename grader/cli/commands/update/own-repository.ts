@@ -20,9 +20,10 @@ function hasStudentCommits({ repository, source, commit }: FetchedCourse, file: 
 }
 
 /**
- * An update keeps the student's local version of a file but tells git that the incoming version
- * was merged. If the student wrote that version on another machine, their work would be lost.
- * @param kept files that have changed both here and in the source
+ * Rejects a source that contains the student's own changes to a file in `kept`, such as commits
+ * from another machine. The update would keep the local file but tell git that the incoming version
+ * was merged, so those changes would be lost.
+ * @param kept files that have changed both locally and in the source
  * @throws UsageError
  */
 export function assertNoStudentCommits(fetched: FetchedCourse, kept: readonly string[]): void {

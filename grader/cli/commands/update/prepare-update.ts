@@ -41,7 +41,10 @@ export function saveCopies(root: string, into: string, steps: readonly UpdateSte
 /** The files needed to resume an interrupted update. They're installed first, in reverse order. */
 const RESUME_FILES = ['package.json', START_FILE, 'grader/cli/commands/update/finish-update.mjs'];
 
-/** Stages the update. Once this returns, the next command finishes it if we're interrupted. */
+/**
+ * Stages the update. If the process is interrupted after this returns, the user's next command
+ * finishes the update.
+ */
 export function prepareUpdate(
   root: string,
   scratch: string,

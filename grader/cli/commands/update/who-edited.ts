@@ -66,7 +66,10 @@ function listInstallTimes(
   return written.map((file) => readChangeTime(path.join(root, file)));
 }
 
-/** Whether the file's last change in git left `RECORD_FILE` alone, which an update never does. */
+/**
+ * Whether git shows that the file's last change didn't come from an update. An update always
+ * changes `RECORD_FILE` at the same time.
+ */
 function isEditedOutsideUpdate(repository: Repository | undefined, file: string): boolean {
   const listPaths = (...args: string[]): string[] =>
     repository?.tryRun(['--literal-pathspecs', ...args])?.split('\0') ?? [];
