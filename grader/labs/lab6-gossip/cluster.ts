@@ -72,7 +72,10 @@ type Shown = { readonly items: readonly string[]; readonly colours: readonly str
 /** The two sides go through a list in opposite orders, so that they write different things. */
 type Order = (list: readonly string[]) => readonly string[];
 
-/** Writes go to the first or last replica, which a partition separates if all replicas are up. */
+/**
+ * Keyboard shortcuts that write to the first or last replica. If all replicas are up, a partition
+ * puts these two on opposite sides.
+ */
 const keys: KeyBindings = {
   describe: ({ size }) =>
     `at n1: a add   r remove   s set the colour   c count   at n${size}: A R S C`,

@@ -11,7 +11,8 @@ export const declaration = defineMutant({
 class Mutant extends AtMostOnceServer {
   override serve(): void {
     const memory = this.loadMemory();
-    // The count is stored as if it were a client's record.
+    // Count the server's starts in a fake client record. The bug: every 100th start erases the real
+    // clients' records.
     const lives = { settled: (memory['lives']?.settled ?? 0) + 1, results: {} };
     const kept: Memory = lives.settled % 100 === 0 ? {} : memory;
     this.env.disk.save({ memory: { ...kept, lives } });

@@ -61,8 +61,9 @@ export class ApplicationCalls {
   }
 
   /**
-   * Repeating an intent has no effect. But if a crash interrupted the first `intend`, the client
-   * may not have saved it, so a different call under the same name replaces it.
+   * Records an `intend` call. Reusing an intent's name normally has no effect. But if a crash
+   * interrupted the first `intend`, the client may not have saved that intent, so a different call
+   * under the same name replaces it.
    */
   #recordIntent(event: EventOf<'invoke'>): Call | undefined {
     const [intent, to, method, args] = event.args;

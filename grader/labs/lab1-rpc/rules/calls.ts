@@ -28,12 +28,15 @@ export type Call = {
   readonly requests: Map<MessageId, Request>;
   first?: Request;
   last?: Request;
-  /** The genuine requests that reached its server, and the server's latest reply. */
+  /** The genuine requests for this call that reached the server. */
   readonly requestArrivals: EventOf<'deliver'>[];
   lastReplySent?: EventOf<'send'>;
   /** The replies that reached the client with one of this call's IDs, before the call ended. */
   readonly receivedReplies: ReceivedReply[];
-  /** The first untouched reply, even to an ended call. The first after a restart replaces it. */
+  /**
+   * The first reply that was neither injected nor tampered with, even if the call had already
+   * ended. If the client restarts, the next such reply overwrites this field.
+   */
   firstReplyInLife?: EventOf<'deliver'>;
   settled?: EventOf<'return'>;
   /** A call is over once it returns or its node crashes. An intent is over once it's forgotten. */

@@ -65,7 +65,10 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
     this.report('intent-before-request', node, text, [citeCall(call), citeRequest(request)]);
   }
 
-  /** A forgotten intent must still be carried out: only its outcome is no longer needed. */
+  /**
+   * Sets a deadline for executing an intent. The deadline still applies after `forget`, which only
+   * means that the application no longer needs the outcome.
+   */
   expectExecution(call: Call): void {
     const { intent, node, to, memo } = call;
     if (!intent) return;
@@ -99,7 +102,7 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
     return rows.toSorted((a, b) => a.at - b.at);
   }
 
-  /** A forgotten intent needs at most one more reply. Until that arrives, retries are fine. */
+  /** Checks that the client stops retrying a forgotten intent once a reply has arrived. */
   expectQuiet(call: Call): void {
     const { intent, node, to } = call;
     const reportMissed = (since: Millis): void => {

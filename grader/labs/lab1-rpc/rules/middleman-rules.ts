@@ -82,8 +82,9 @@ function checkAnswerToForgery(
 }
 
 /**
- * The trace doesn't show which request caused an entry. If a forged request arrived, it's blamed
- * unless a genuine one also arrived and the entry is correct and not a duplicate.
+ * Reports a ledger entry that a forged request caused. The trace doesn't link entries to requests,
+ * so we blame any forgery with the entry's memo, unless a genuine request also arrived and the
+ * entry is correct and not a duplicate.
  */
 function checkForgedRequest(
   facts: RunFacts,
@@ -176,7 +177,7 @@ class BudgetMeter {
     this.#bytes += bytes - (payload === undefined ? 0 : pack(payload, 'payload').bytes);
   }
 
-  /** The messages by kind, and one call whose request was repeated, with its first reply. */
+  /** Lists the message counts by kind, and one retried call with its first reply. */
   #evidence(now: Millis): Evidence[] {
     const kinds = [...this.#kinds].map(([kind, count]) => `${count} of kind ${kind}`).join(', ');
     const repeated = this.#calls.filter(({ first, last }) => first !== last);

@@ -47,7 +47,10 @@ class ResultRules extends RulesWithFacts<Context, RunFacts> {
       this.#acknowledged.set(call.to, entry);
   }
 
-  /** A read may miss a concurrent write, or a write that doesn't change its result. */
+  /**
+   * Reports a stale read. A read is allowed to miss a concurrent write, or a write that wouldn't
+   * change its result.
+   */
   #checkRead(call: Call, value: Plain | undefined): void {
     const entry = this.#mustInclude.get(call);
     const steps = this.facts.server(call.to).steps.get(call.memo);

@@ -44,7 +44,8 @@ function expectAnswer(call: Call, deadlines: DeadlineChecks, context: Context): 
 }
 
 /**
- * Blames the server if it has received a request and has not replied. Otherwise, blames the client.
+ * Reports a call that wasn't answered in time. Blames the server if it received a request and
+ * hasn't replied, and otherwise blames the client.
  */
 function reportUnanswered(call: Call, since: Millis, context: Context): void {
   const { to, node, memo, lastReplySent } = call;
@@ -103,7 +104,7 @@ class ServerRules extends Rules<Context> {
   readonly #first = new Map<string, FirstReply>();
   readonly #refused = new Map<string, EventOf<'send'>>();
 
-  /** If several calls share an id, a reply is wrong only if it is wrong for each of them. */
+  /** Checks a reply. If several calls share its ID, it only has to be right for one of them. */
   checkReply(reply: SentReply): void {
     const { result, calls } = reply;
     const call = calls.at(-1);
@@ -221,8 +222,8 @@ class ServerRules extends Rules<Context> {
 }
 
 /**
- * If the call has an entry, the value must come from the step that made the entry. Otherwise it may
- * come from any step of the call.
+ * Whether executing this call produced `value`. If the call has a ledger entry, only the execution
+ * that made the entry counts.
  */
 export function isExecutionResult(server: BankLedger, { memo }: Call, value: Plain): boolean {
   const entries = server.byMemo.get(memo);

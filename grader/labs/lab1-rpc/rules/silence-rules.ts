@@ -156,7 +156,7 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 
-  /** The client hasn't started or resumed the intent, which is worse than a long pause. */
+  /** Reports that the client never started an intent, or didn't resume it after a restart. */
   #reportForgottenIntent(
     { node, to }: Pick<ClientConnection, 'node' | 'to'>,
     call: Call,

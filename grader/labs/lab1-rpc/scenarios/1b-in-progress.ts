@@ -42,7 +42,8 @@ export default defineScenario({
     story.note('All replies so far were lost, and the client has retried.');
     nemesis.endAllFaults();
     await call;
-    // Let any wrongly accepted duplicate finish. A slow bank can't answer a new call in time.
+    // Give any wrongly accepted duplicate time to finish, by waiting for a read. If the bank is too
+    // slow to answer a read in time, sleep instead.
     await (think > 500 ? story.sleep(think) : story.balance('c1'));
   },
 });

@@ -4,7 +4,10 @@ import { seedNumber } from '#kit/wide';
 /** Enough calls to overflow a server's fixed-size window of recent calls. */
 const MANY = 140;
 
-/** Use after starting calls. If the client is slow to send them, delivers its requests together. */
+/**
+ * If c1 is slow to send its requests, holds them and then delivers them all at once. Call this
+ * right after starting the calls.
+ */
 async function gatherRequests(story: BankStory): Promise<void> {
   const isStalled = (): boolean => story.busyFor('c1') > 10;
   if (!(await story.until(isStalled, 10))) return;

@@ -1,6 +1,6 @@
 import { isLongRun, defineScenario, type BankStory } from '#kit/lab1';
 
-/** The number of batches with short results and crashes, then with long results and no crashes. */
+/** `SHORT` batches have short results and crashes. `LONG` batches have long results, no crashes. */
 const SHORT = 6;
 const LONG = 55;
 const BATCH_SIZE = 2;

@@ -98,7 +98,8 @@ export default defineScenario({
     story.note('From now on, every original message arrives, along with forged copies.');
     nemesis.endAllFaults();
     await Promise.all(users);
-    // A copy with the original owner name could be executed first and mask the altered request.
+    // Stop forging copies first. One that still has the original owner name could be executed ahead
+    // of the request that is altered below, and hide its effect.
     copies.stop();
     if (isNthSeed(story, 2)) await alterLongMessage(story);
   },

@@ -1,4 +1,4 @@
-/** Before step A1: nothing is implemented. */
+/** Starting point for step A1: nothing is implemented. */
 import { todo } from '#harness';
 import { startWith, type Parts } from '../../../../labs/lab1-rpc/node.ts';
 

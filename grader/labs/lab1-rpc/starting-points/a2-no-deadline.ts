@@ -1,4 +1,6 @@
-/** Before step A2: replies are matched to calls, but a call without a reply never ends. */
+/**
+ * Starting point for step A2: replies are matched to calls, but a call without a reply never ends.
+ */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import { laterParts } from './a1-skeleton.ts';
 import { OneTry } from './a3-one-try.ts';

@@ -1,4 +1,4 @@
-/** Before step A3: calls time out at their deadline, but are never retried. */
+/** Starting point for step A3: calls time out at their deadline, but are never retried. */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import type { OpenCall } from '../../../../solutions/lab1-rpc/client.ts';
 import { laterParts } from './a1-skeleton.ts';

@@ -1,4 +1,4 @@
-/** Before step A4: the client retries at a fixed interval. */
+/** Starting point for step A4: the client retries at a fixed interval. */
 import type { Millis } from '#harness';
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import { laterParts } from './a1-skeleton.ts';

@@ -1,4 +1,4 @@
-/** Before step A5: the client ignores refusals, so a refused call times out. */
+/** Starting point for step A5: the client ignores refusals, so a refused call times out. */
 import type { NodeId } from '#harness';
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import type { ReplyMessage } from '../../../../labs/lab1-rpc/types.ts';

@@ -1,4 +1,7 @@
-/** Before step B3: a duplicate that arrives while its call is in progress is executed again. */
+/**
+ * Starting point for step B3: a duplicate that arrives while its call is in progress is executed
+ * again.
+ */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import { laterParts } from './a1-skeleton.ts';
 import { LastResult } from './b4-last-result.ts';

@@ -1,4 +1,4 @@
-/** Before step B4: the server remembers only the last call from each client. */
+/** Starting point for step B4: the server remembers only the last call from each client. */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import type { Result } from '../../../../labs/lab1-rpc/types.ts';
 import type { ClientRecord } from '../../../../solutions/lab1-rpc/server.ts';

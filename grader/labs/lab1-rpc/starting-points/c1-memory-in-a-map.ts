@@ -1,4 +1,4 @@
-/** Before step C1: the server caches results only in memory. */
+/** Starting point for step C1: the server caches results only in memory. */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import { InMemoryServer } from '../mutants/c3-memory-in-a-variable.ts';
 import { laterParts } from './a1-skeleton.ts';

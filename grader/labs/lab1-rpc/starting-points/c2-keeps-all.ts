@@ -1,4 +1,4 @@
-/** Before step C2: results stay on disk forever, and requests have no watermark. */
+/** Starting point for step C2: results stay on disk forever, and requests have no watermark. */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import type { Books, ClientEnv, RequestMessage } from '../../../../labs/lab1-rpc/types.ts';
 import { RpcClient, type OpenCall } from '../../../../solutions/lab1-rpc/client.ts';
@@ -9,7 +9,7 @@ import {
 } from '../../../../solutions/lab1-rpc/server.ts';
 import { laterParts } from './a1-skeleton.ts';
 
-/** A watermark in the timeline would give step C2 away. */
+/** Omits the watermark, since seeing one in a timeline would give away the answer to step C2. */
 export class ClientWithoutWatermark extends RpcClient {
   protected override requestOf(call: OpenCall): RequestMessage {
     const { extra: _, ...request } = super.requestOf(call);

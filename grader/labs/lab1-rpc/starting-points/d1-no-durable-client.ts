@@ -1,4 +1,7 @@
-/** Before step D1: payments work and the server survives crashes, but the client doesn't. */
+/**
+ * Starting point for step D1: payments work and the server survives crashes, but the client
+ * doesn't.
+ */
 import { startWith, type Parts } from '../../../../labs/lab1-rpc/node.ts';
 import { createClient } from '../../../../solutions/lab1-rpc/client.ts';
 import { putPayment } from '../../../../solutions/lab1-rpc/payments.ts';

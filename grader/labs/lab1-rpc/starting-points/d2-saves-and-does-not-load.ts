@@ -1,4 +1,7 @@
-/** Before step D2: intents are saved before requests are sent, but not loaded after a restart. */
+/**
+ * Starting point for step D2: intents are saved before requests are sent, but not loaded after a
+ * restart.
+ */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import type { Memory } from '../../../../solutions/lab1-rpc/durable-client.ts';
 import { otherParts } from './d1-no-durable-client.ts';

@@ -1,4 +1,6 @@
-/** Before step D3: a restarted client retries with the old IDs, even for finished calls. */
+/**
+ * Starting point for step D3: a restarted client retries with the old IDs, even for finished calls.
+ */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import type { Result } from '../../../../labs/lab1-rpc/types.ts';
 import { otherParts } from './d1-no-durable-client.ts';

@@ -1,4 +1,4 @@
-/** Before step E2: the seal covers the message, but not its sender or receiver. */
+/** Starting point for step E2: the seal covers the message, but not its sender or receiver. */
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import { parts } from '../../../../solutions/lab1-rpc/index.ts';
 import { MessageSealingNet } from '../mutants/e4-direction-not-sealed.ts';

@@ -26,7 +26,10 @@ import { createCallNamer } from './message-names.ts';
 type WithoutMemo<M extends Method> = Omit<Args<M>, 'memo'> & { memo?: string };
 type CallOptions = { within?: Millis; client?: number; to?: NodeId };
 
-/** The threshold for a slow startup. One that only makes a few saves still gets faults. */
+/**
+ * A node startup that takes this long counts as slow, and postpones scheduled faults. A startup
+ * that only makes a few saves is quicker, so faults can still interrupt it.
+ */
 const MAX_QUICK_START: Millis = 10;
 
 /** The scenario API for Lab 1: starts banks and clients, and gives each call a unique memo. */
@@ -62,7 +65,7 @@ export class BankStory extends Story {
     return this.#memoOf(message, from, to);
   }
 
-  /** A filter's `where` that matches the requests and replies of these calls. */
+  /** Returns a `where` predicate that matches the requests and replies of these calls. */
   matchCalls(...memos: readonly string[]): NonNullable<DatagramFilter['where']> {
     return (message, from, to) => memos.includes(this.memoOf(message, from, to) ?? '');
   }
@@ -119,7 +122,10 @@ export class BankStory extends Story {
     return `m${++this.#memos}`;
   }
 
-  /** Calls the bank. Gives up after `within` ms (10,000), and never resolves if `node` crashes. */
+  /**
+   * Calls the bank, with a timeout of `within` ms (default 10,000). Never resolves if `node`
+   * crashes.
+   */
   async call<M extends Method>(
     node: NodeId,
     method: M,

@@ -75,7 +75,7 @@ export const findStates: FindStates = ({ rule, violation, history }) => {
       ? undefined
       : describeSavedChange(one, belongsToClient);
   };
-  // The call's own messages are in the proof already.
+  // Skip the call's own messages, which the report already cites.
   const showsTrigger = (message: Plain): boolean => !isFields(message) || message['id'] !== id;
   return [{ caption: `this change involves ${memo} or its client`, showsTrigger, describeChange }];
 };

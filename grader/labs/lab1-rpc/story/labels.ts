@@ -80,7 +80,7 @@ function describeCall(name: string, args: readonly Plain[]): string {
       return `outcome of ${formatName(String(args[0]))}?`;
     case 'forget':
       return `forget ${formatName(String(args[0]))}`;
-    // The programs used in plays can define other methods.
+    // Demo programs (plays) can define other methods.
     default:
       return `${name}(${args.map((arg) => shorten(arg)).join(', ')})`;
   }

@@ -33,7 +33,7 @@ export function keepCopies(story: BankStory, scenario: Scenario): void {
     if (!isWanted || forged || story.isEnding) return;
     if (story.inventory.nodes.get(to)?.server === 'given') return;
     if (!dice.chance(COPY_RATE / (sent++ + COPY_RATE))) return;
-    // The nemesis would release the copy too early, at the next `endAllFaults`.
+    // Bypass the nemesis, which would release the copy too early, at the next `endAllFaults`.
     const match = { from: node, to, number };
     story.lateCopies.push(story.world.intervene({ kind: 'hold', copy: true }, match));
   });

@@ -15,8 +15,8 @@ export const drawNames = (dice: Dice, count: number): string[] => drawKeys(dice,
 export const isOffered = (method: string): boolean => !UNKNOWN_METHODS.includes(method);
 
 /**
- * The method and arguments of a write, for `story.call('c1', ...drawWrite(story, memo))`. The seeds
- * cycle through deposits (first), transfers (declined or not) and changes of owner.
+ * Returns a write's method and arguments, for `story.call('c1', ...drawWrite(story, memo))`.
+ * Successive seeds get a deposit, a transfer (which may be declined) and a change of owner.
  */
 export function drawWrite(story: Story, memo: string): [Method, Args<Method>] {
   const amount = story.dice.integer(1, 50);

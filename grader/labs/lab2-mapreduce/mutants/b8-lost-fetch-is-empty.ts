@@ -18,7 +18,10 @@ class Mutant extends Worker {
   }
 }
 
-/** Correct, but the default timeout delays the reduce phase by 7 s for each lost message. */
+/**
+ * A correct but slow coordinator. It uses the default RPC timeout for map tasks, so each lost
+ * message delays the reduce phase by 7 s.
+ */
 class PatientCoordinator extends Coordinator {
   protected override prepareRequest(task: Task, worker: NodeId) {
     if (task.kind === 'reduce') return super.prepareRequest(task, worker);

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 
 export type InputFile = {
-  /** As the user typed it. */
+  /** The file's name, as the user typed it. */
   readonly name: string;
   readonly file: string;
 };
@@ -22,7 +22,7 @@ export const PIECE_BYTES = 1_000_000;
 /** How much is read at a time when looking for a place to cut. */
 const WINDOW_BYTES = 65_536;
 
-/** What a cut must not split. */
+/** The unit of text that must stay within one piece. */
 type Unit = 'line' | 'word';
 
 // These patterns match UTF-8 bytes that were decoded as Latin-1, so an index is a byte offset.

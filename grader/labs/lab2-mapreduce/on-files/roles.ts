@@ -48,7 +48,7 @@ const findLines = (pattern: string, text: string, { source, firstLine = 1 }: Ori
       line.includes(pattern) ? [[`${source}:${firstLine + i}`, line]] : [],
     );
 
-/** Cuts the inputs of a job only where a cut can't change its output. */
+/** Splits a job's inputs at line or word boundaries, so that its output is unaffected. */
 export const cutInputs = (
   { app }: AppChoice,
   files: readonly InputFile[],

@@ -204,7 +204,10 @@ export class RunFacts {
     if (life) life.endedAt = at;
   }
 
-  /** Timing rules apply only once every node has started, because shrinking may remove nodes. */
+  /**
+   * Enables the timing rules once every node has started. In a shrunk run, some nodes may never
+   * start.
+   */
   #checkComplete(at: Millis): void {
     if (this.completeAt !== undefined || !this.job || this.workers.length === 0) return;
     if (!this.workers.every((id) => this.world.nodes.get(id)?.isUp)) return;
@@ -260,7 +263,7 @@ export class RunFacts {
     this.firstHalves.delete(change.from ?? change.name);
     const { created = event, writes = 0 } = this.outputs.get(change.name) ?? {};
     this.outputs.set(change.name, { ...commit, created, writes: writes + 1 });
-    // A reduce task with no keys never calls `reduce`, but its worker wasn't idle.
+    // Count the commit as work, because a reduce task with no keys never calls `reduce`.
     if (writer.tasks > 0) return;
     writer.idleSince = event.at;
     this.#watchers.notify('onIdle', writer);

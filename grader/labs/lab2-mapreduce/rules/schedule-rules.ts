@@ -21,7 +21,7 @@ export const scheduleRules = { rules: RULES, watch };
 
 /** Leaves room for a worker that polls five times a second, and so idles for up to 200 ms. */
 const MAX_IDLE: Millis = 300;
-/** Time for the messages before `job.map` or `job.reduce`, where the rules first see a task. */
+/** Time allowed for assigning a task. The rules see it only at `job.map` or `job.reduce`. */
 const TIME_TO_BEGIN: Millis = 50;
 /** Extra time per map output, since a reduce task may fetch them one at a time. */
 const TIME_TO_FETCH: Millis = 20;
@@ -51,7 +51,8 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
   // ---- few-reruns ----
 
   /**
-   * After a fault, a program cannot know what was lost, so it may run a task any number of times.
+   * Reports a map task that ran too often without any fault. After a fault there is no limit,
+   * because a program can't know what was lost.
    */
   checkReruns({ input, node }: MapAttempt): void {
     const { firstFaultAt, mapAttempts } = this.facts;

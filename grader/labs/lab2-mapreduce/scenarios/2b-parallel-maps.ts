@@ -17,7 +17,10 @@ export default defineScenario({
     const { dice } = story;
     const workers = dice.integer(4, 6);
     const unlucky = dice.integer(0, workers - 1);
-    /** If files are assigned up front, round-robin or in blocks, one worker gets only long ones. */
+    /**
+     * Picks the long files so that one worker gets only long ones if a program assigns files up
+     * front, either round-robin or in blocks.
+     */
     const isLong = (file: number): boolean =>
       file % workers === unlucky || Math.floor((file * workers) / FILES) === unlucky;
     const lengths = Array.from({ length: FILES }, (_, file) =>

@@ -24,7 +24,8 @@ export default defineScenario({
     await story.sleep(scale * dice.integer(10_000, 20_000));
     story.witness('long', hasOutput() && !story.isDone);
     if (seedNumber(story) % 12 === 4) {
-      // The coordinator must not apply a long-running worker's old state after it restarts.
+      // Restart the workers, to catch a coordinator that relies on what it knew about a
+      // long-running worker before the restart.
       const unheard = new Set(story.workers);
       story.on('deliver', ({ node, from }) => node === COORDINATOR && unheard.delete(from));
       silence.end();

@@ -36,7 +36,8 @@ export default defineScenario({
     world.declareCalm();
     await story.untilOrDone(() => writers.size > 1, 30_000);
     story.witness('both', writers.size > 1);
-    // The second attempt is half written. If both use one file, this commits incomplete output.
+    // Release the first writer's rename while the second writer is halfway through. If they share a
+    // temporary file, the rename commits incomplete output.
     renames.release();
     renames.lift();
     await finishWithoutRescue(story);

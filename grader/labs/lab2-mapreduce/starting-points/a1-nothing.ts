@@ -1,4 +1,4 @@
-/** Before part A: one worker gets every task, and map tasks aren't implemented. */
+/** Starting point for step A1: one worker gets every task, and map tasks aren't implemented. */
 import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab2-mapreduce/node.ts';
 import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';

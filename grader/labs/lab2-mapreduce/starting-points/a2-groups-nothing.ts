@@ -1,6 +1,6 @@
 /**
- * Before A2: each pair is reduced separately, without grouping or sorting, and the output is
- * written directly under its final name.
+ * Starting point for step A2: each pair is reduced separately, without grouping or sorting, and the
+ * output is written directly under its final name.
  */
 import { startWith } from '../../../../labs/lab2-mapreduce/node.ts';
 import type { Pair } from '../../../../labs/lab2-mapreduce/types.ts';

@@ -1,4 +1,4 @@
-/** Before A3: the output is written under its final name. */
+/** Starting point for step A3: the output is written under its final name. */
 import { startWith } from '../../../../labs/lab2-mapreduce/node.ts';
 import { outputName } from '../../../../labs/lab2-mapreduce/types.ts';
 import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';

@@ -1,4 +1,4 @@
-/** Before part B: one worker does everything, and no request is ever retried. */
+/** Starting point for step B1: one worker does everything, and no request is ever retried. */
 import { startWith, type Parts } from '../../../../labs/lab2-mapreduce/node.ts';
 import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
 import { AskingOnceCoordinator, createWorker } from './b3-asks-once.ts';

@@ -1,4 +1,4 @@
-/** Before B2: all workers map, and one reduces. */
+/** Starting point for step B2: all workers map, and one reduces. */
 import type { NodeId } from '#harness';
 import { startWith } from '../../../../labs/lab2-mapreduce/node.ts';
 import type { Task } from '../../../../solutions/lab2-mapreduce/coordinator.ts';

@@ -1,4 +1,4 @@
-/** Before B3: each task is sent once, with a one-hour timeout. */
+/** Starting point for step B3: each task is sent once, with a one-hour timeout. */
 import type { NodeId } from '#harness';
 import { startWith, type Parts } from '../../../../labs/lab2-mapreduce/node.ts';
 import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coordinator.ts';

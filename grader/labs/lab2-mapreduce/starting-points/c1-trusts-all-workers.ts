@@ -1,4 +1,7 @@
-/** Before part C: workers are assumed not to crash, so tasks are never reassigned or rerun. */
+/**
+ * Starting point for step C1: workers are assumed not to crash, so tasks are never reassigned or
+ * rerun.
+ */
 import { startWith } from '../../../../labs/lab2-mapreduce/node.ts';
 import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
 import { Worker } from '../../../../solutions/lab2-mapreduce/worker.ts';

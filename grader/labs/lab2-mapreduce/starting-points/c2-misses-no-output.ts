@@ -1,4 +1,7 @@
-/** Before C2: an unresponsive worker's task is reassigned, but lost map output isn't rebuilt. */
+/**
+ * Starting point for step C2: an unresponsive worker's task is reassigned, but lost map output
+ * isn't rebuilt.
+ */
 import { startWith } from '../../../../labs/lab2-mapreduce/node.ts';
 import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
 import { FirstWorker } from './c1-trusts-all-workers.ts';

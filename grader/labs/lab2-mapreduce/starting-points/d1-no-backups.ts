@@ -1,4 +1,7 @@
-/** Before part D: the coordinator waits for stragglers instead of starting backup tasks. */
+/**
+ * Starting point for step D1: the coordinator waits for stragglers instead of starting backup
+ * tasks.
+ */
 import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
 import { startWithCoordinator } from '../mutants/shared/start-with.ts';
 

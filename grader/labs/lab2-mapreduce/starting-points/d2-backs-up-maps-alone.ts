@@ -1,4 +1,4 @@
-/** Before D2: only map tasks get backups. */
+/** Starting point for step D2: only map tasks get backups. */
 import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
 import { startWithCoordinator } from '../mutants/shared/start-with.ts';
 

@@ -1,4 +1,4 @@
-/** Before part E: a restarted coordinator starts the job from scratch. */
+/** Starting point for step E1: a restarted coordinator starts the job from scratch. */
 import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts';
 import { startWithCoordinator } from '../mutants/shared/start-with.ts';
 

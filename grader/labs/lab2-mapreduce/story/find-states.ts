@@ -48,5 +48,7 @@ function findTaskState({ violation, history }: FailedRun): InvolvedState[] {
   return [{ caption: 'shown for context', describeChange: (one) => news.get(one) }];
 }
 
-/** In a slow or stalled job, the latest message needn't concern the task that is to blame. */
+/**
+ * Shows no state for a slow or stalled job, whose latest message may be about an unrelated task.
+ */
 export const findStates: FindStates = (run) => (run.rule.judgesSpeed ? [] : findTaskState(run));

@@ -10,7 +10,8 @@ const COPY_RATE = 6;
 
 /** Varies a job that is about to start, and returns its default number of reduce tasks. */
 export function varyJob(story: Story, scenario: Scenario | undefined): number {
-  // The limits on speed and reruns were set for a particular job on a quiet network.
+  // Don't vary scenarios with extra rules: their limits on speed and reruns were set for a
+  // particular job on a quiet network.
   if (!story.variesSetup || !scenario || scenario.extraRules?.length) return 2;
   const mayRepeat = lastStepOf(scenario) >= 'C2' && !scenario.checksEfficiency;
   if (mayRepeat && story.vary('late repeats', [false, false, true, false])) repeatLate(story);

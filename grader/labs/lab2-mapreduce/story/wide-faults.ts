@@ -64,7 +64,10 @@ export async function harassJob(
   await story.untilDone(busy);
 }
 
-/** Crashes the first worker that writes, and delivers its write once that file is written again. */
+/**
+ * Crashes the first worker that starts writing a file. Its write request is held, and arrives only
+ * after a later attempt writes to the same file.
+ */
 export function crashDuringWrite(story: MapReduceStory): void {
   const run = followRun(story);
   run.on('send', ({ node, to, number, message }) => {

@@ -57,7 +57,10 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     isChecked(this.context, 'spreads') ? this.context.faultsInForce : undefined,
   );
   readonly #bounds = new Bounds(this.#connections);
-  /** A disabled rule must not raise the lower bound, or the other rules would enforce it. */
+  /**
+   * The session guarantees that this scenario checks. A disabled one must not add to the writes
+   * that a replica is required to have, or the other rules would end up enforcing it.
+   */
   readonly #guarantees = {
     seen: isChecked(this.context, 'session-goes-forward'),
     causes: isChecked(this.context, 'causes-first'),
@@ -195,7 +198,10 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     return [];
   }
 
-  /** The bounds may allow several results, but all replicas must eventually return the same one. */
+  /**
+   * Checks that replicas agree on a key once its writes have had time to spread. Checking each read
+   * against the bounds isn't enough, because they may allow several results.
+   */
   #checkAgreement(call: Call): void {
     const { node, begunAt, request, found = [] } = call;
     if (!this.#connections.areAllConnected(node, begunAt)) return;

@@ -65,7 +65,10 @@ export type Write = {
 /** The reason why an answer must reflect a fact, with the earlier call that is the evidence. */
 export type Obligation =
   | { readonly kind: 'own' | 'spread' | 'seen'; readonly call: Call }
-  /** The session saw the write `effect` in `call`, and its author saw the fact in `learnedIn`. */
+  /**
+   * A causal dependency. In `call`, the session saw the write `effect`. The session that made that
+   * write had seen the fact earlier, in `learnedIn`.
+   */
   | {
       readonly kind: 'cause';
       readonly call: Call;

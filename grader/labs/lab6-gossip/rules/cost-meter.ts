@@ -81,7 +81,7 @@ export class CostMeter {
     }
   }
 
-  /** Stops waiting for a crashed replica, and for its adds, which it may never have sent. */
+  /** Stops waiting for a crashed replica, and stops timing its adds, which may never be sent. */
   #forget(node: NodeId): void {
     this.#up.delete(node);
     for (const [key, adds] of this.#adds) {

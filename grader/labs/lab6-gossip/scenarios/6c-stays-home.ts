@@ -1,6 +1,6 @@
 import { defineScenario } from '#kit/lab6';
 
-/** The final check makes the last two of the 200 writes that a run may have. */
+/** A run may have 200 writes. This leaves two for the final check. */
 const WRITES = 198;
 
 export default defineScenario({

@@ -1,4 +1,4 @@
-/** Before part A: a replica can neither read nor write. */
+/** Starting point for step A1: a replica can neither read nor write. */
 import { todo } from '#harness';
 import { Copy } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from '../mutants/shared/start-with.ts';

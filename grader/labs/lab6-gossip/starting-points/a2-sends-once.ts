@@ -1,4 +1,4 @@
-/** Before A2: a replica broadcasts each write once, and never resends it. */
+/** Starting point for step A2: a replica broadcasts each write once, and never resends it. */
 import { DirectReplica } from '../mutants/shared/direct-replica.ts';
 import { startWithReplica } from '../mutants/shared/start-with.ts';
 

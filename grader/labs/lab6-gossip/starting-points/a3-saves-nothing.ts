@@ -1,4 +1,4 @@
-/** Before A3: a restart empties a replica. */
+/** Starting point for step A3: a restart empties a replica. */
 import { DirectReplica } from '../mutants/shared/direct-replica.ts';
 import { startWithReplica } from '../mutants/shared/start-with.ts';
 

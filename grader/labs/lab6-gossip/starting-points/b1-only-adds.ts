@@ -1,4 +1,4 @@
-/** Before part B: `add` is the only supported write. */
+/** Starting point for step B1: `add` is the only supported write. */
 import { todo } from '#harness';
 import type { Change } from '../../../../labs/lab6-gossip/types.ts';
 import { Copy, type WriteId } from '../../../../solutions/lab6-gossip/merge.ts';

@@ -1,4 +1,4 @@
-/** Before B2: adds and counters work. */
+/** Starting point for step B2: adds and counters work. */
 import { todo } from '#harness';
 import type { Change } from '../../../../labs/lab6-gossip/types.ts';
 import { Copy, type WriteId } from '../../../../solutions/lab6-gossip/merge.ts';

@@ -1,4 +1,4 @@
-/** Before B3: nothing can be removed from a cart. */
+/** Starting point for step B3: nothing can be removed from a cart. */
 import { todo } from '#harness';
 import type { Change } from '../../../../labs/lab6-gossip/types.ts';
 import { Copy, type WriteId } from '../../../../solutions/lab6-gossip/merge.ts';

@@ -1,4 +1,4 @@
-/** Before part C: a replica serves every session. */
+/** Starting point for step C1: a replica serves every session without checking its token. */
 import { PerWriterReplica, TombstoneCopy } from '../mutants/shared/per-writer-order.ts';
 import { startWithReplica } from '../mutants/shared/start-with.ts';
 

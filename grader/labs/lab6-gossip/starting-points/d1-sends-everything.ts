@@ -1,4 +1,4 @@
-/** Before part D: a replica sends its whole log, in one datagram. */
+/** Starting point for step D1: a replica sends its whole log, in one datagram. */
 import type { NodeId } from '#harness';
 import type { Write } from '../../../../solutions/lab6-gossip/merge.ts';
 import { DirectReplica } from '../mutants/shared/direct-replica.ts';

@@ -1,4 +1,6 @@
-/** Before D2: each write is sent directly to all other replicas, without batching. */
+/**
+ * Starting point for step D2: each write is sent directly to all other replicas, without batching.
+ */
 import { DirectReplica } from '../mutants/shared/direct-replica.ts';
 import { startWithReplica } from '../mutants/shared/start-with.ts';
 

@@ -1,4 +1,4 @@
-/** Before the challenge: a batch waits for 300 ms. */
+/** Starting point for challenge E1: the solution with a 300 ms batch delay. */
 import type { Millis } from '#harness';
 import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from '../mutants/shared/start-with.ts';

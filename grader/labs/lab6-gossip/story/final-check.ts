@@ -8,10 +8,16 @@ import { compareReplicas, untilConverged } from './convergence.ts';
 import { PATIENCE, type GossipStory } from './gossip-story.ts';
 import { reusesKeys } from './setup.ts';
 
-/** Parts A to C allow 200 writes in a run. A scenario that has more has opted out of the limit. */
+/**
+ * Whether the final check may make another write. Parts A to C allow 200 writes in a run, but the
+ * limit is ignored if the scenario itself has already exceeded it.
+ */
 const mayWrite = (story: GossipStory): boolean => story.step >= 'D' || story.writeCount !== 200;
 
-/** Only uses data types that the scenario has used, since others may belong to later steps. */
+/**
+ * Picks a key to write: a cart, or a key that the scenario has used. Other data types may belong to
+ * later steps.
+ */
 function pickQuery(story: GossipStory): Query {
   const { dice, queries } = story;
   if (reusesKeys(story) && queries.length > 0) return dice.pick(queries);
@@ -39,10 +45,10 @@ async function checkBareMajority(story: GossipStory): Promise<void> {
   majority.end();
 }
 
-/** A swarm has dozens of sessions, most of which only read here. */
+/** Only this many sessions may write in the final check. The rest, often dozens, only read. */
 const MAX_SESSION_WRITES = 4;
 
-/** Every token is 30 s old by now, so no replica may return `not-yet`. */
+/** Makes one call per session. Every token is 30 s old by now, so `not-yet` isn't allowed. */
 async function callSessions(story: GossipStory, running: readonly NodeId[]): Promise<void> {
   const { dice } = story;
   for (const [i, session] of [...story.sessions].entries()) {
@@ -73,7 +79,8 @@ export async function runFinalCheck(story: GossipStory, scenario: Scenario): Pro
     await story.readEverywhere();
     await callSessions(story, running);
   }
-  // A bug in persistence shouldn't also cost the points of scenarios without crashes.
+  // Restart only if the scenario had a crash, so that a persistence bug doesn't also cost the
+  // points of unrelated scenarios.
   if (story.step < 'A3' || !story.hasCrashed) return;
   for (const node of writers) story.world.beginFault({ kind: 'crash', node }, { for: 20 });
   await story.sleep(20.001);

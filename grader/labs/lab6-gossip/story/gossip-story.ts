@@ -24,7 +24,7 @@ export type ReadResult = Found | 'not-yet' | 'cut-off';
 export type Cast = readonly [NodeId, NodeId, NodeId, NodeId, NodeId, ...NodeId[]];
 
 export type ReplicaSetup = {
-  /** A program to run instead of the submission. Plays use this. */
+  /** A program to run instead of the submission, for demos (plays). */
   // oxlint-disable-next-line typescript/no-explicit-any -- the protocol is the program's
   readonly program?: (env: Env<any, any>, replicas: readonly NodeId[]) => Replica;
 };

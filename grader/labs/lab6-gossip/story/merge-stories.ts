@@ -26,7 +26,7 @@ export async function endBeforeArrival(story: GossipStory, kind: Kind): Promise<
   // Wait until b has tried to forward the write, so that the partition drops those messages.
   await story.sleep(story.dice.between(500, 1500));
   cut.end();
-  // Otherwise, c could fetch the original write while a slow remove or put is still running.
+  // On some seeds, keep c from fetching the original write while a slow remove or put is running.
   if (isNthSeed(story, 2)) story.nemesis.cutOneWay(c, b);
   await supersede(story, kind, b, key, 'old');
   await story.sleep(1000);

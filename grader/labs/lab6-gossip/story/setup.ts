@@ -11,7 +11,10 @@ export type SetupOptions = {
   readonly allowsBacklog?: boolean;
 };
 
-/** Kept short, because holding a copy resets the 30 s deadline and waits have little slack. */
+/**
+ * How long after a write messages may be copied. The window is short because holding a copy
+ * restarts the 30 s deadline, and scenarios wait only slightly longer than 30 s.
+ */
 const COPY_WINDOW: Millis = 300;
 
 /** Copies some of the messages that follow a write, for the final check to deliver. */
@@ -25,7 +28,7 @@ function copyGossip(story: GossipStory): void {
   story.deliverLateCopies = copyMessages(story, shouldCopy);
 }
 
-/** Only the final check reads these items, so no later write can hide their loss. */
+/** Adds items to a cart that only the final check reads, so no later write can hide their loss. */
 async function addBacklog(story: GossipStory, replicas: Cast, count: number): Promise<void> {
   const node = createDice(story.seed, 'backlog').pick(replicas);
   for (let i = 1; i <= count; i++) await story.add(node, 'backlog', `old${i}`);

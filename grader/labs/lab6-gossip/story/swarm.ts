@@ -86,7 +86,7 @@ async function runLongPartition(story: GossipStory): Promise<void> {
   await story.sleep(lasting * story.dice.between(0.8, 1));
 }
 
-/** The ending of a swarm without a final check: heals, calls the sessions, restarts and reads. */
+/** Ends a swarm that has no final check: heals, calls the sessions, restarts and reads. */
 async function endSwarm(
   story: GossipStory,
   queries: readonly Query[],

@@ -26,7 +26,10 @@ export class ProgressRule implements Monitor {
    * The current fault-free period. A deadline applies only within the period in which it was set.
    */
   #calm: { readonly since: Millis } | undefined;
-  /** A sleep that starts on a slow clock keeps its length even after the clock recovers. */
+  /**
+   * No deadline expires before this time, because a sleep that starts on a slow clock keeps its
+   * length even after the clock recovers.
+   */
   #longSleepsEnd: Millis = 0;
 
   constructor(context: MonitorContext) {

@@ -1,4 +1,4 @@
-/** Before A1: nothing is implemented. */
+/** Starting point for step A1: nothing is implemented. */
 import { todo } from '#harness';
 import type { Start } from '../../../../labs/lab7-project/types.ts';
 

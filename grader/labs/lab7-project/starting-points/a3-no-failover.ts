@@ -1,4 +1,4 @@
-/** Before A3: the register doesn't claim `failover` yet. */
+/** Starting point for step A3: the register doesn't claim `failover` yet. */
 import { claimLess } from '../mutants/shared/claim-less.ts';
 
 export const start = claimLess('register', ['loss']);

@@ -96,7 +96,7 @@ async function runDuel(duel: Duel, key: Key, isCutShort: boolean): Promise<void>
   await story.waitFor(client.read(dice.pick(servers), key), 500);
 }
 
-/** The ending of a swarm without a final check: two of the remaining servers must answer. */
+/** Ends a swarm that has no final check: heals, then reads on two of the remaining servers. */
 export async function healAndRead(
   client: Client,
   key: Key,

@@ -12,10 +12,13 @@ import {
   endsWithRestart,
 } from './setup.ts';
 
-/** The contract allows 300 calls in a run. This leaves room for those that follow the reads. */
+/**
+ * After this many calls, skip keys that were already read. The contract allows 300 calls in a run,
+ * and the rest of the final check needs a few.
+ */
 const MAX_CALLS = 285;
 
-/** Makes one call at a time. Reads go to each of its servers in turn. */
+/** The final check's client. It makes one call at a time, and spreads reads round-robin. */
 class FinalClient {
   readonly #story: ProjectStory;
   readonly #servers: readonly NodeId[];
@@ -47,7 +50,8 @@ class FinalClient {
     const story = this.#story;
     const { kernel, limits } = story.world;
     for (const [key, { isUnread }] of new Map(story.keys)) {
-      // A correct program with slow calls and frequent heartbeats must not hit the event limit.
+      // Stop early, or a correct program with slow calls and frequent heartbeats could hit the
+      // event limit.
       if (this.#lastRead.size > 0 && kernel.eventCount > limits.events / 2) return;
       if (isUnread || story.callCount < MAX_CALLS) await this.read(key);
     }
@@ -65,7 +69,10 @@ class FinalClient {
 const listRunning = (story: ProjectStory): NodeId[] =>
   story.dice.shuffled(story.servers).filter((node) => story.isUp(node));
 
-/** Never gives up: if no deadline applies to a stuck call, the run violates `run-ends`. */
+/**
+ * Waits for the pending calls, with no timeout. If a call is stuck and no deadline applies to it,
+ * the run eventually violates `run-ends`.
+ */
 async function awaitOpenCalls(story: ProjectStory, except: readonly NodeId[] = []): Promise<void> {
   const haveReturned = story.watchOpenCalls(except);
   while (!(await story.until(haveReturned, 11 * ANSWER_TIME))) story.world.declareCalm();

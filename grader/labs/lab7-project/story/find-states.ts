@@ -26,7 +26,7 @@ function describeOverwrite({ event, cellsBefore }: LinkedEvent, value: string): 
   return `saves ${Object.keys(event.cells).join(', ')}`;
 }
 
-/** Any server may have held the state that was lost, not only those that answered. */
+/** Shows every server's restarts, since even one that answered no call may have lost the value. */
 const RESTART: InvolvedState = {
   caption: 'only its disk survives',
   describeChange: ({ event }) =>

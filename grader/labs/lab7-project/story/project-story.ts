@@ -20,7 +20,7 @@ import { createServerBoot, type Need } from './boot.ts';
 export type Cast = readonly [NodeId, NodeId, NodeId, NodeId, NodeId, ...NodeId[]];
 
 export type ServerSetup = {
-  /** A program to run instead of the submission. Plays use this. */
+  /** A program to run instead of the submission, for demos (plays). */
   readonly program?: Start;
   readonly need?: Need;
 };
@@ -202,7 +202,10 @@ export class ProjectStory extends Story {
     return answer?.value;
   }
 
-  /** Waits for all pending calls, for slightly longer than the rules allow after a slow clock. */
+  /**
+   * Waits for all pending calls. Times out just after the longest deadline, which applies when a
+   * clock has run slowly.
+   */
   settle(except: readonly NodeId[] = []): Promise<boolean> {
     const isSettled = (): boolean => [...this.#open.values()].every((id) => except.includes(id));
     return this.until(isSettled, 10 * ANSWER_TIME + 100);

@@ -12,7 +12,10 @@ const isOneSeedIn = (story: ProjectStory, aspect: string, period: number): boole
 
 export const varyServerCount = (story: ProjectStory): number => story.vary('servers', [3, 4, 5]);
 
-/** The period is prime, so that it doesn't always pick the same plot of a scenario. */
+/**
+ * Whether this seed makes extra writes before the first fault. Scenarios cycle through their plots
+ * by seed, so the period is prime to avoid always picking the same plot.
+ */
 const hasBacklog = (story: ProjectStory): boolean =>
   story.variesSetup && seedNumber(story) % (story.mayInject('restart') ? 17 : 37) === 11;
 

@@ -13,7 +13,7 @@ export type Question = {
   readonly to: NodeId;
   readonly method: string;
   readonly args: Plain;
-  /** Once this returns, the reply is acknowledged and the server may discard it. */
+  /** Called with the result. The reply is then acknowledged, so the server may discard it. */
   readonly answered: (result: Result) => void;
 };
 

@@ -35,7 +35,8 @@ export function createServer(env: ServerEnv, service: Service): void {
     const step = await service.begin(method, args);
     working.delete(id);
     const name = nameOf(id);
-    // The client may have abandoned the call during the await, and it tells us only once.
+    // Check again: the client may have abandoned the call during the await, and won't tell us a
+    // second time.
     if (memory.isOver(name)) return;
     const { books, value } = step(env.disk.load('books') ?? service.initial);
     const result: Result = { status: 'ok', value };

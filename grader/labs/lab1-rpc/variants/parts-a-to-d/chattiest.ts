@@ -1,4 +1,7 @@
-/** As eager and chatty as the contract allows: early retries, extra notes, replies and saves. */
+/**
+ * A correct program that sends as much as the contract allows. It retries early, sends extra notes
+ * and replies, and saves more often than it needs to.
+ */
 import type { Millis, NodeId, Plain } from '#harness';
 import { startWith } from '../../../../../labs/lab1-rpc/node.ts';
 import {
@@ -11,7 +14,10 @@ import { DurableRpcClient } from '../../../../../solutions/lab1-rpc/durable-clie
 import { parts } from '../../../../../solutions/lab1-rpc/index.ts';
 import { AtMostOnceServer } from '../../../../../solutions/lab1-rpc/server.ts';
 
-/** Three requests within a millisecond, then close to the limit of 40 in nine seconds. */
+/**
+ * Returns the delay before a retry. The first three requests go out within a millisecond, and the
+ * rest stay just under the limit of 40 requests in nine seconds.
+ */
 const choosePause = (attempt: number, draw: number): Millis =>
   attempt < 2 ? 0.2 : 240 + 60 * draw;
 

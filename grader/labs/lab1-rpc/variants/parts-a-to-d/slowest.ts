@@ -1,4 +1,7 @@
-/** As slow and lazy as the contract allows: even without faults, a call takes three seconds. */
+/**
+ * A correct program that is as slow as the contract allows. Even without faults, a call takes three
+ * seconds.
+ */
 import type { Millis } from '#harness';
 import { startWith } from '../../../../../labs/lab1-rpc/node.ts';
 import { MAX_SPAN, type ClientEnv, type Result } from '../../../../../labs/lab1-rpc/types.ts';
@@ -11,7 +14,10 @@ import {
   type ClientRecord,
 } from '../../../../../solutions/lab1-rpc/server.ts';
 
-/** Waits before every request, even the first. Only the first retry is sooner, to allow backoff. */
+/**
+ * Waits almost 2 s before each request, even the first. The first retry waits only half as long,
+ * because the backoff rule requires the pauses to grow.
+ */
 async function askSlowly(env: ClientEnv, isOpen: () => boolean, send: () => void): Promise<void> {
   for (let tries = 0; ; tries++) {
     const longest: Millis = tries === 1 ? 950 : 2000;

@@ -49,7 +49,7 @@ async function writeOutput(
 
 export function createWorker(env: MapReduceEnv, job: Job, files: Files): void {
   const outputs: Outputs = [];
-  /** The tasks that were started here, by name. */
+  /** The tasks that this worker has started, by name. */
   const started = new Map<string, Promise<Progress>>();
 
   /** Starts a task, or joins it if it was started already. */

@@ -51,7 +51,10 @@ class Coordinator {
     return { running: lease.running, holders };
   }
 
-  /** A restarted coordinator rebuilds its state from the workers' reports, so it needs no disk. */
+  /**
+   * Whether every worker has reported, or has had a full lease period to do so. A restarted
+   * coordinator rebuilds its state from these reports, so it needs no disk.
+   */
   #hasRepliesOfAll(): boolean {
     const isOverdue = this.#env.now() - this.#startedAt > LEASE;
     return isOverdue || this.#workers.every((worker) => this.#leases.has(worker));

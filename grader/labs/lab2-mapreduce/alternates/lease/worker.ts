@@ -42,7 +42,7 @@ class Worker {
     );
     this.#env.spawn('renew leases', async () => {
       for (;;) {
-        // A slow reply must not keep the next report from renewing the leases in time.
+        // Report in the background, so that a slow reply can't delay the next lease renewal.
         this.#env.spawn('report', () => this.#report());
         await this.#env.sleep(BEAT);
       }

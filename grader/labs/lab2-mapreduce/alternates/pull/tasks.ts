@@ -11,7 +11,7 @@ export function groupByKey(pairs: readonly Pair[]): readonly (readonly [Key, rea
   return [...groups].toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** Element i is for reduce task i. */
+/** Splits a map task's output so that element i is the input for reduce task i. */
 export function partitionPairs(pairs: readonly Pair[], job: Job): readonly (readonly Pair[])[] {
   const parts = Array.from({ length: job.reducers }, (): Pair[] => []);
   for (const pair of pairs) parts[job.partition(pair[0])]?.push(pair);

@@ -62,7 +62,7 @@ class Worker {
     }
   }
 
-  /** The timeout grows, because the network may be slower than expected. */
+  /** Calls the coordinator until it replies. The timeout grows, in case the network is slow. */
   async #callUntilReply<M extends Method<PullProtocol>>(
     method: M,
     args: Args<PullProtocol, M>,

@@ -1,4 +1,4 @@
-/** As eager and chatty as the contract allows, in every way at once. */
+/** A correct program that starts work as early, and sends as much, as the contract allows. */
 import type { Millis, NodeId } from '#harness';
 import { startWith } from '../../../../../labs/lab2-mapreduce/node.ts';
 import { Coordinator, type Task } from '../../../../../solutions/lab2-mapreduce/coordinator.ts';

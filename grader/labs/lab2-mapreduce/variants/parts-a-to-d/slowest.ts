@@ -1,4 +1,4 @@
-/** As slow and lazy as the contract allows, in every way at once. */
+/** A correct program that is as slow as the contract allows. */
 import type { Millis, NodeId } from '#harness';
 import { startWith } from '../../../../../labs/lab2-mapreduce/node.ts';
 import { SILENCE } from '../../../../../labs/lab2-mapreduce/types.ts';

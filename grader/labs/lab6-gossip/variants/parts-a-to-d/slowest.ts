@@ -1,7 +1,8 @@
 /**
- * As slow as the contract allows. With up to five replicas, writes travel only by repair, just
- * often enough to cross a line of replicas in 30 s. With more, they use up part D's delay limits.
- * A session that moves is refused until its previous replica has begun another repair round.
+ * A correct program that is as slow as the contract allows. With up to five replicas, writes spread
+ * only by anti-entropy, which runs just often enough to cross a chain of replicas in 30 s. With
+ * more replicas, delays are close to part D's limits. A session that switches replicas is refused
+ * until its previous replica has begun another anti-entropy round.
  */
 import type { Millis, NodeId } from '#harness';
 import type {
@@ -20,7 +21,10 @@ type Stamp = { vector: Vector; by: number; round: number; isHome: boolean };
 class Variant extends GossipReplica {
   protected override readonly repairTime: Millis =
     this.peers.length < 5 ? 29_000 / this.peers.length : 14_300;
-  /** The latest known round of each replica. Its own is the number of pages that it has saved. */
+  /**
+   * The latest known round number of each replica. A replica uses the number of pages that it has
+   * saved as its own round number.
+   */
   #rounds: Vector = this.vector;
 
   override read(query: Query, token: Token): ReadAnswer {
@@ -49,7 +53,7 @@ class Variant extends GossipReplica {
 
   protected override async repair(): Promise<void> {
     for (;;) {
-      // One long sleep that began on a slow clock would outlast the deadline.
+      // Sleep in short steps: one long sleep that began on a slow clock would miss the deadline.
       for (let left = this.repairTime; left > 0; left -= 500)
         await this.env.sleep(Math.min(left, 500));
       this.save([]);

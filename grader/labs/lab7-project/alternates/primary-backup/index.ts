@@ -6,7 +6,7 @@
 import type { Consensus, Start, Store } from '../../../../../labs/lab7-project/types.ts';
 import { createStore } from './replicated-store.ts';
 
-/** The first proposal to find its key empty wins. */
+/** Builds consensus on `cas`: the first proposal that finds the key empty wins. */
 const createConsensus = (store: Store): Consensus => ({
   claim: store.claim,
   propose: async (key, value) => (await store.cas(key, null, value)) ?? value,

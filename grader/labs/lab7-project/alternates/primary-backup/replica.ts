@@ -61,7 +61,8 @@ export class Replica {
   }
 
   /**
-   * Gets go through the backup too, because that is what stops a deposed primary from answering.
+   * Executes a command. Even a `get` goes through the backup, so that a deposed primary can't
+   * answer it.
    */
   async #execute(command: Command): Promise<Outcome> {
     if (this.#view.primary !== this.#env.id) return { view: this.#view };
@@ -73,7 +74,7 @@ export class Replica {
     return { view: this.#view, ...(isSafe && { found }) };
   }
 
-  /** Rejecting old views fences off a deposed primary. */
+  /** Accepts commands from the primary. Rejects old views, to fence off a deposed primary. */
   #takeCopy({ view, from, commands }: Copy): boolean {
     this.learn(view);
     if (view.number < this.#view.number) return false;

@@ -4,7 +4,11 @@ import { start as startSolution } from '../../../../../solutions/lab7-project/in
 
 const PARTS: Readonly<Record<Workload, string>> = { register: 'A', consensus: 'B', store: 'C' };
 
-/** The solution up to `current`, which claims only `survives`, or is a stub if that is omitted. */
+/**
+ * Builds a partly finished program. Parts before `current` use the solution, and later parts are
+ * stubs. The `current` part uses the solution but claims only the faults in `survives`. Without
+ * `survives`, that part is a stub too.
+ */
 export const claimLess =
   (current: Workload, survives?: readonly Fault[]): Start =>
   (env, config) => {

@@ -10,7 +10,8 @@ export class Switchboard {
   #links: Links = () => true;
   #fate: Fate = 'passes';
   /**
-   * Skips retries: only the first message of each kind on a link can be held until links change.
+   * The kinds of message sent on each link since the links last changed. Only the first message of
+   * each kind may be held or copied, so retries are skipped.
    */
   readonly #seen = new Set<string>();
   readonly #story: ProjectStory;

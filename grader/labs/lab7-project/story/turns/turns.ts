@@ -19,7 +19,10 @@ import { Switchboard } from './switchboard.ts';
 const TURN_TIME: Millis = 2500;
 /** Limits contention, since the 10 s deadline isn't meant for many competing calls. */
 const MAX_OPEN_CALLS = 5;
-/** A program with slow calls and frequent heartbeats must not reach the run's event limit. */
+/**
+ * Event budgets, which keep a program with slow calls and frequent heartbeats from reaching the
+ * run's event limit.
+ */
 const MAX_EVENTS = { turns: 20_000, reads: 100_000 } as const;
 /** Write counts that are large enough to trigger a snapshot or a chunked state transfer. */
 const MANY_WRITES = [OVER_10, OVER_10, OVER_10, OVER_10, 24, 24, 70, OVER_128];

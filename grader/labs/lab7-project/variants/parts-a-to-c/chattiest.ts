@@ -1,6 +1,7 @@
 /**
- * As chatty as the contract allows. A request is retried every 50 ms, and each server also sends a
- * heartbeat to every server every 50 ms (5 ms on a fast clock), even while it has nothing to do.
+ * A correct program that sends as much as the contract allows. It retries requests every 50 ms.
+ * Each server also sends a heartbeat to every server every 50 ms (5 ms on a fast clock), even while
+ * idle.
  */
 import type { Start } from '../../../../../labs/lab7-project/types.ts';
 import { start as startSolution } from '../../../../../solutions/lab7-project/index.ts';
