@@ -1,6 +1,7 @@
 /**
- * Tests progress without a rescue. Healing every link or restarting servers can hide a stuck node,
- * so some randomized runs end with only a bare majority connected, all of which must take part.
+ * Tests that a program makes progress with only a bare majority of its servers connected. Healing
+ * every link or restarting servers can hide a stuck node. Some randomized runs therefore end with
+ * the smallest possible majority, in which every server has to take part.
  */
 import { createDice, type Millis, type NodeId } from '#harness';
 import { minorityFaultId } from './minority.ts';
@@ -15,7 +16,10 @@ export type BareMajority = OngoingFault & {
   readonly minority: readonly NodeId[];
 };
 
-/** Two seeds in five, which doesn't correlate with setups that rotate through 2 to 4 options. */
+/**
+ * Selects two out of every five seeds. A cycle of five doesn't line up with setups that rotate
+ * through 2 to 4 options, so every option gets tested.
+ */
 const isMajoritySeed = (story: Story): boolean => [0, 3].includes(seedNumber(story) % 5);
 
 /** Whether this run's final check should begin with `keepBareMajority`. */
@@ -32,10 +36,11 @@ export function sleepThroughFaults(story: Story, duration: Millis): Promise<void
 }
 
 /**
- * Stops all faults, isolates all but a random majority of each group until `end`, and declares a
- * calm period. Crashed servers restart, but running ones don't. Nodes outside the groups stay
- * connected to the core. Start clients first, because later nodes can also reach the minority.
- * @param preferred servers to put in the core, as far as there is room
+ * Stops all faults, picks a random majority of each group (the core), isolates the other servers
+ * until `end` is called, and declares a calm period. Crashed servers restart, but running ones
+ * don't. Nodes outside the groups stay connected to the core.
+ * Start clients before calling this, because nodes added afterward can reach the isolated servers.
+ * @param preferred servers to pick first for the core
  */
 export function keepBareMajority(
   { world, nemesis, seed }: Story,

@@ -8,8 +8,8 @@ import { joinNames } from './values.ts';
 const UNCLAIMED = 'unclaimed';
 
 /**
- * Call this while a node is starting. It reports the unclaimed faults in a *probe* (a trace event
- * that student code can't emit), then throws a `TodoError`, which marks `step` as not started.
+ * Marks `step` as not started by throwing a `TodoError`. Before throwing, it records the unclaimed
+ * faults in a trace event that student code can't forge. Call this while a node is starting.
  */
 export function skipStep(node: LifeHandle, step: string, faults: readonly string[]): never {
   node.probe(UNCLAIMED, faults, 'now');

@@ -18,7 +18,10 @@ export type Cost = {
   readonly limit?: number;
   /** The reference solution's value with the default seeds. */
   readonly reference?: number;
-  /** If set, reports compare with these protocols, not with the reference or the best so far. */
+  /**
+   * The costs of well-known protocols. If set, reports compare the student's cost with these,
+   * instead of with the reference solution or the student's best result so far.
+   */
   readonly known?: readonly KnownCost[];
 };
 

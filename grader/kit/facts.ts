@@ -137,7 +137,10 @@ export class WorldFacts<N extends NodeFacts> {
     if (rate !== undefined) for (const id of nodes) this.node(id).clock.recordRate(rate, phase, at);
   }
 
-  /** A partition affects only its link, but random loss restarts the calm period for all nodes. */
+  /**
+   * Records a dropped message. A drop caused by a partition is recorded for that link only, while a
+   * random drop restarts the calm period for all nodes.
+   */
   #observeLoss(event: EventOf<'drop'>): void {
     const { why, from, to, at } = event;
     if (PARTITION_REASONS.has(why)) this.#lastDropAt.set(`${from} ${to}`, at);

@@ -61,8 +61,8 @@ const Manifest = z.strictObject({
   /** Functions that a step adds, by step ID. The skeleton (starter code) has no `todo` for them. */
   addedFunctions: z.record(z.string(), z.string()).default({}),
   /**
-   * Maps a file name that students might also use in a different lab to a function that only this
-   * lab's file has. Used to identify the lab of a file that is submitted without its folder.
+   * Identifies the lab of a file that is submitted without its folder, when students might use the
+   * same file name in another lab. Maps the name to a function that only this lab's file has.
    */
   identifyingFunctions: z.record(z.string(), z.string()).default({}),
   /**

@@ -2,13 +2,13 @@ import type { EventOf, NodeId, TraceEvent } from '#harness';
 
 export const minorityFaultId = (node: NodeId): string => `minority ${node}`;
 
-/** Whether this fault is one with which `keepBareMajority` isolates a server. */
+/** Whether `keepBareMajority` injected this fault to isolate a server. */
 export const isMinorityFault = ({ id, nodes: [node] }: EventOf<'fault'>): boolean =>
   node !== undefined && id === minorityFaultId(node);
 
 /**
  * Tracks the servers that `keepBareMajority` has isolated. Rules should treat them like crashed
- * servers: they owe no progress, and their absence doesn't excuse the others.
+ * servers: an isolated server doesn't have to make progress, but the connected ones still do.
  */
 export class Minority {
   readonly #nodes = new Set<NodeId>();
@@ -28,7 +28,10 @@ export class Minority {
     return this.#nodes.has(node);
   }
 
-  /** Whether an event drops a message to or from the minority, which doesn't disturb the core. */
+  /**
+   * Whether the event is a dropped message to or from an isolated server. Such drops are expected,
+   * and don't count as faults for the connected majority.
+   */
   explains(event: TraceEvent): boolean {
     return event.type === 'drop' && (this.has(event.from) || this.has(event.to));
   }

@@ -90,7 +90,8 @@ export function applyFocus(
   return events.filter((event, i) => {
     const column = findColumn(event);
     const isSkipped = ranges.some(([first, last]) => i >= first && i <= last);
-    // A network event, such as a drop, is drawn next to its message's send, so it's hidden with it.
+    // A network event, such as a drop, is drawn next to the message's send event. If the send is
+    // hidden, hide the network event too.
     const isOrphan = 'from' in event && event.type !== 'deliver' && !shownSendIds.has(event.id);
     const isInFocus =
       (column === undefined || !focus.nodes || focus.nodes.includes(column)) &&

@@ -46,7 +46,7 @@ export type Scenario = {
    */
   readonly finalCheck?: boolean | { readonly skip: string };
   /**
-   * Whether the setup that `run` leaves open, such as the size of a group, varies by seed. Off by
+   * Whether settings that `run` doesn't specify, such as the size of a group, vary by seed. Off by
    * default, except in built-in scenarios.
    */
   readonly variesSetup?: boolean;

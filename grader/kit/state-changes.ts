@@ -81,7 +81,8 @@ export function describeSavedChange(
   { event, cellsBefore }: LinkedEvent,
   matches: (text: string) => boolean,
 ): string | undefined {
-  // Check for `cells` (the saved keys), since saves interrupted by a crash can have them too.
+  // Test for `cells` (the saved keys) rather than for an event type, because a save that a crash
+  // interrupted may also have reached the disk.
   if (!('cells' in event) || !cellsBefore) return undefined;
   const oldCells = Object.fromEntries(
     Object.entries(event.cells).map(([cell, value]) => [

@@ -7,7 +7,10 @@ import type { TaskRunner } from '../engine/host/host-pool.ts';
 import { runSoakSeeds, type SoakOptions, type SoakSubject } from './soak-pieces.ts';
 import { listWitnessOdds, sumChances, type WitnessSample } from './witness-odds.ts';
 
-/** A witness that needs a larger sample than this is too rare, and its scenario should be fixed. */
+/**
+ * The maximum sample size. A coverage condition (witness) that needs more runs than this is too
+ * rare, and its scenario should be fixed.
+ */
 const MAX_RUNS = 200;
 
 export type SampledPiece = SoakSubject & {
@@ -28,7 +31,8 @@ async function addRun(
 ): Promise<string | undefined> {
   const { name, scenario, limits, sample } = piece;
   const key = deriveSeedKey(salt, `${name} ${scenario}`, sample.runs);
-  // Scenarios choose branches by seed number, so consecutive numbers wouldn't be independent draws.
+  // Pick the seed number at random. Scenarios branch on that number, so consecutive numbers
+  // wouldn't give independent samples.
   const number = createDice(key, 'seed number').integer(1, limits.maxSeeds);
   const seed = createSeed(scenario, number, key);
   const result = await runSoakSeeds(piece, [{ number, seed }], runner);
@@ -40,7 +44,8 @@ async function addRun(
 }
 
 /**
- * Runs each piece until its chance of missing a witness is known to be small enough.
+ * Runs each piece (one program in one scenario) until the chance that grading misses one of its
+ * coverage conditions is known to be small enough.
  * @returns a line for each piece that has failed
  */
 export async function sampleWitnesses(

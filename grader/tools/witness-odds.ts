@@ -1,7 +1,10 @@
-/** Estimates the chance that no seed reaches a witness. docs/measurements.md has the method. */
+/**
+ * Estimates the chance that none of a scenario's seeds reaches one of its coverage conditions
+ * (witnesses). docs/measurements.md describes the method.
+ */
 import type { SeedLimits } from '../engine/grading/seed-limits.ts';
 
-/** The highest acceptable chance that a salt costs a correct program points in one lab. */
+/** The highest acceptable chance that a correct program loses points in a lab to unlucky seeds. */
 export const MAX_MISS_CHANCE = 1e-4;
 
 /** Independent runs of one program in one scenario, and how many of them reached each witness. */

@@ -35,7 +35,8 @@ export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}):
   run.atEachKind({ ...options, chance, after: ['send'] }, ({ event }) => {
     if (event.type !== 'send' || count >= max) return;
     count++;
-    // This callback runs before the network applies filters, so it can still catch this message.
+    // This callback runs before the network applies filters, so a filter added now still matches
+    // the message that is being sent.
     const match = { from: event.node, to: event.to, number: event.number };
     const copy = story.nemesis[random.chance(delayOriginalChance) ? 'hold' : 'holdCopy'](match);
     held.add(copy);

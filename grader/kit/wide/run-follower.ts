@@ -15,7 +15,7 @@ import { kindOfMessage, kindOfSave } from './event-kinds.ts';
 type TriggerType = 'send' | 'deliver' | 'save' | 'durable';
 export type TriggerEvent = EventOf<TriggerType>;
 
-/** An injection point: a `TriggerEvent` that was picked at random as the time to inject a fault. */
+/** An event that was picked at random as the time to inject a fault. */
 export type Moment = {
   readonly event: TriggerEvent;
   readonly node: NodeId;
@@ -25,12 +25,18 @@ export type Moment = {
   readonly nth: number;
 };
 
-/** Controls how those points are picked. An event's *kind* is its type plus its data's shape. */
+/**
+ * Controls which events trigger a fault. Events are sampled by kind, which is the event's type plus
+ * the shape of its data.
+ */
 export type MomentOptions = {
   /** The event types to react to. Defaults to all four. */
   readonly after?: readonly TriggerType[];
   readonly where?: (event: TriggerEvent) => boolean;
-  /** The chance of picking a kind's nth event. The default falls with n, to favor rare kinds. */
+  /**
+   * The probability of picking the nth event of a kind. By default it decreases as n grows, which
+   * favors rare kinds.
+   */
   readonly chance?: (nth: number, kind: string) => number;
   /** Classifies messages, overriding the default classification by shape. */
   readonly kindOf?: (message: Plain) => string;

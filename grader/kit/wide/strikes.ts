@@ -46,7 +46,10 @@ function toFault(harm: Harm, node: NodeId, nodes: readonly NodeId[]): FaultKind 
   return { kind: harm === 'pause' ? 'pause' : 'crash', node };
 }
 
-/** Returns `inject`, which skips faults that would exceed a limit, and the list that it fills. */
+/**
+ * Returns an `inject` function and a live list of the faults that it has injected. `inject` skips
+ * any fault that would exceed a limit in `options`.
+ */
 function createInjector(run: RunFollower, options: TargetOptions & { maxDeaths?: number }) {
   const { victims, lasting = [1, 2000], maxDown = 1, max = 30, maxDeaths = 1 } = options;
   const { world, nemesis } = run.story;
@@ -83,7 +86,8 @@ export function strikeAfterEachKind(run: RunFollower, options: StrikeOptions): S
       const harm = run.dice.pick(harms);
       const isComplete = event.type === 'send' || event.type === 'durable';
       if (isComplete && (harm === 'crash' || harm === 'death')) inject(node, harm, kind);
-      // Otherwise defer: a message must leave before its link is blocked, and a save must begin.
+      // Otherwise, inject the fault in a separate event, so that the triggering message can leave
+      // the node, or the triggering save can begin.
       else run.after(0, () => inject(node, harm, kind));
     },
   );

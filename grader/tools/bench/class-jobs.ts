@@ -17,7 +17,7 @@ export type ClassCost = {
 };
 
 const LAB = findLab('lab1');
-/** Students who share a design differ in which part they left out. */
+/** The file that a simulated student leaves out, so that students with the same design differ. */
 const OMITTED = ['', 'sealed-net.ts', 'durable-client.ts', 'payments.ts'];
 const SAMPLE_MS = 250;
 
@@ -74,7 +74,8 @@ export async function measureClass(
     const [code] = await once(child, 'close').finally(() => clearInterval(timer));
     if (code !== 0) throw new Error(`the class wasn't graded: ${output}`);
     const table = fs.readFileSync(out);
-    // A program that doesn't build would cost almost nothing.
+    // Require every program to earn points. One that doesn't build takes almost no time to grade,
+    // which would skew the measurement.
     if (String(table).match(/^s\d+,[1-9]/gm)?.length !== students)
       throw new Error(`not every program earned points: ${String(table)}`);
     return { seconds: parseTimes(output), peakMib, table };

@@ -9,7 +9,7 @@ import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import { ROOT, solutionFolder } from '../../engine/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 
-/** Excludes starting Node and loading the course. */
+/** The cost of one `class` run, excluding the cost of starting Node and loading the course. */
 type ClassCost = {
   readonly graded: number;
   readonly seconds: number;
@@ -48,7 +48,7 @@ function writeClass(top: string, students: number): void {
   fs.writeFileSync(path.join(top, 'roster.csv'), header + rows.join(''));
 }
 
-/** Uses a new process, so that earlier measurements don't affect its memory usage. */
+/** Measures one run in a new process, so that earlier runs don't affect its memory usage. */
 async function measure(top: string, students: number): Promise<ClassCost> {
   writeClass(top, students);
   const args = ['--import', 'tsx', 'grader/cli/commands/class/class-size-child.ts', top, 'lab1'];

@@ -2,7 +2,7 @@
 import { readDownload } from '../../class/download/read-download.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 
-/** Excludes starting Node and loading the course. */
+/** The cost of reading an upload, excluding the cost of starting Node and loading the course. */
 export type UploadCost = {
   readonly hasProgram: boolean;
   readonly seconds: number;

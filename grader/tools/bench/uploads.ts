@@ -81,7 +81,7 @@ const BOMBS: Readonly<Record<string, () => Files | Promise<Files>>> = {
   },
 };
 
-/** Uses a new process, so that earlier measurements don't affect its memory usage. */
+/** Measures one upload in a new process, so that earlier ones don't affect its memory usage. */
 async function measure(files: Files, isRefused: boolean): Promise<UploadCost> {
   const top = fs.mkdtempSync(path.join(os.tmpdir(), 'uploads-'));
   try {

@@ -25,7 +25,10 @@ function runCommand(args: readonly string[], expectedStatus: number): void {
     throw new Error(`"${args.join(' ')}" exited with ${status}; expected ${expectedStatus}.`);
 }
 
-/** Grades a Raft that commits too early. It's a submission, since a mutant's code isn't shown. */
+/**
+ * Grades a Raft that commits too early. The bug is planted in a copy of the solution, because
+ * reports don't show the code of the built-in mutants.
+ */
 function writeFailingRun(folder: string): string {
   const solution = readSolution(findLab('lab3'));
   const buggy = editSources(solution, 'termAt(log, index) === currentTerm;', 'true;');

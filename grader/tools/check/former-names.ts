@@ -46,7 +46,10 @@ const EXPORT =
 /** These names are deprecated in one story class, but are regular members in later labs. */
 const MEMBERS_IN_USE = new Set(['add', 'append', 'settle']);
 
-/** Markdown isn't type-checked, so match imports and members of `story`, `nemesis` and `world`. */
+/**
+ * Finds deprecated names in Markdown pages. Their code isn't type-checked, so this searches the
+ * text for imports and for members of `story`, `nemesis` and `world`.
+ */
 export function findFormerNamesInPages({ files, read }: FileTree): Problem[] {
   const sources = files.filter(definesFormerNames).map(read).join('\n');
   const tables = sources.match(STORY_TABLE)?.join('\n') ?? '';

@@ -27,7 +27,7 @@ export function checkNotes(pages: MarkdownPages): Problem[] {
   });
 }
 
-/** A longer run would distract from the point that it illustrates. */
+/** The longest run that a note may show. A longer one would distract from the note's point. */
 const MAX_RUN_LINES = 60;
 
 const findLongRuns = (file: string, { fences }: MarkdownPage): Problem[] =>
@@ -51,7 +51,10 @@ const findRawAnswers = ({ tokens }: MarkdownPage): number[] =>
     return isText && map && /<\/summary>\s*[^<\s]/.test(content) ? [map[0] + 1] : [];
   });
 
-/** A browser goes to the first match, so a new heading could capture the links to an old anchor. */
+/**
+ * Finds anchors that occur twice in a page. A browser jumps to the first match, so a new heading
+ * could take over the links to an older anchor.
+ */
 function findDuplicateAnchors({ headings, tokens }: MarkdownPage): string[] {
   return tokens
     .flatMap((token) => headings.get(token)?.anchor ?? listHtmlAnchors(token))

@@ -24,7 +24,7 @@ function listOriginals({ files, read }: FileTree): Original[] {
   }));
   const plays = files.filter((file) => file.includes('/plays/'));
   const playChecksums = formatPlayChecksums(plays.map((file) => [file, read(file)]));
-  // Without the course's own version, the copy stays valid after `npm version`.
+  // Remove the course's version number, so that the copy stays valid after `npm version`.
   const lock = read('package-lock.json').replaceAll(
     /(?<="name": "partial-failure",\n) *"version": .*\n/g,
     '',
@@ -44,7 +44,10 @@ const CHANGED =
 const SOLVED =
   "has no todo() left, so it can't be a skeleton. That's expected if you're solving the labs.";
 
-/** Students still have the text that is being replaced, and it must keep counting as unedited. */
+/**
+ * Archives an original before it is overwritten. Students may still have the old text, which the
+ * grader must continue to recognize as unedited.
+ */
 function archiveOriginal(tree: FileTree, { source, copy }: Original): void {
   if (!parseOriginalName(copy) || !tree.files.includes(copy)) return;
   const archive = toArchivePath(source);

@@ -16,7 +16,7 @@ export type RuleIndex = {
 export type LoadRules = (lab: Lab) => Promise<RuleIndex>;
 
 const CRASH = /crash|restart/i;
-/** Only a node that has restarted can break these. */
+/** Rules that can be violated only after a restart, so their question may assume a crash. */
 const NEED_A_CRASH = ['keeps-completed-work'];
 
 /** Lists the rule IDs in an assignment's "The rules" section, following links to earlier labs. */

@@ -1,4 +1,7 @@
-/** Most plays take less time than starting the command, so one process runs them all in turn. */
+/**
+ * Runs plays one after another in a single child process, because starting the `play` command takes
+ * longer than most plays do.
+ */
 import { fork, type ChildProcess } from 'node:child_process';
 import path from 'node:path';
 import { ROOT } from '../../engine/paths.ts';
@@ -44,7 +47,10 @@ function askPlayer(args: readonly string[]): Promise<ProcessResult> {
   });
 }
 
-/** Always uses the solution, so that the notes don't depend on the student's work or grades. */
+/**
+ * Runs a play on the reference solution, so that the notes don't depend on the student's work or
+ * grades.
+ */
 export const runPlay: RunPlay = async (args) => {
   const playing = lastPlay.then(() => askPlayer([...args, '--solution']));
   lastPlay = playing.catch(() => {});

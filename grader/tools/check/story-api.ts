@@ -15,7 +15,7 @@ fields, events and \`story.nemesis\`.`;
 
 const CLASS = /^export class (\w*Story|Puppet)\b(?: extends (\w+))? \{\n([^]*?)^\}/m;
 const COMMENT = / {2}\/\*\*((?:(?!\*\/)[^])*)\*\/\n/;
-/** Ends at a member's body or semicolon. */
+/** Matches a class member's declaration, up to its body or semicolon. */
 const DECLARATION = / {2}(\w[^]*?)(?:(?<![:=&]) \{| =>|(?<=^ {2}\S.*|=\n.*);)$/;
 const MEMBER = new RegExp(`^(?:${COMMENT.source})?${DECLARATION.source}`, 'gm');
 const DEFINITION = /^(?:export )?((?:type|const) (\w+)\b[^]*?;)\n(?![ }])/gm;

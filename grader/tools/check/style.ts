@@ -3,7 +3,7 @@ import type { FileTree } from './tree.ts';
 
 const MAX_COLUMNS = 100;
 
-/** A focused or skipped test is usually left over from debugging. */
+/** Matches a focused or skipped test, which is usually left over from debugging. */
 const ONLY_OR_SKIP = /\b(?:describe|it|test|suite)\.(only|skip)\b/;
 
 /** Finds what the formatter and linter miss: overlong lines, and focused or skipped tests. */

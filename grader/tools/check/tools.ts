@@ -22,7 +22,10 @@ export const checkFormat = (): Promise<Problem[]> => runTool('oxfmt', 'oxfmt', '
 export const checkLint = (folder = '.'): Promise<Problem[]> =>
   runTool('oxlint', 'oxlint', '--format=unix', folder);
 
-/** Labs and browser code have different globals from the grader, so each is its own project. */
+/**
+ * Type-checks the grader, the labs and the browser code as separate projects, because they have
+ * different globals.
+ */
 export async function checkTypes(): Promise<Problem[]> {
   await installPackages(path.join(ROOT, 'grader/site/editor'), 'the packages of the editor');
   const pages = ['viewer/page', 'site/page', 'site/figures/page', 'site/editor'];

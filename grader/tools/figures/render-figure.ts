@@ -71,8 +71,8 @@ const listClasses = (svg: string): string[] =>
   [...svg.matchAll(/ class="(.*?)"/g)].flatMap(([, names = '']) => names.split(' '));
 
 /**
- * Each figure has its own background, so it stays legible in browsers that apply the system's color
- * scheme to images instead of the page's.
+ * Renders a figure as SVG. It includes a background, so that the figure stays legible in browsers
+ * that give images the system's color scheme instead of the page's.
  */
 export function renderFigure({ title, description, height, shapes }: Figure): string {
   const size = `width="${WIDTH * 1.25}" height="${Math.round(height * 1.25)}"`;

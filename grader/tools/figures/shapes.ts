@@ -24,7 +24,10 @@ export type Figures = Readonly<Record<string, Figure>>;
 
 const LINE_HEIGHT = 17;
 
-/** Rounding also keeps the output reproducible: a sine's last digits vary between machines. */
+/**
+ * Rounds to one decimal place. This also keeps the output reproducible, since the last digits of a
+ * sine vary between machines.
+ */
 const round = (value: number): number => Math.round(value * 10) / 10;
 const formatPoints = (points: readonly Point[]): string =>
   points.map(([x, y]) => `${round(x)},${round(y)}`).join(' ');

@@ -20,7 +20,10 @@ function createFuzzHistory(draw: Draw): StoreOperation[] {
   return draw() < 0.7 ? corruptHistory(draw, corruptHistory(draw, history)) : history;
 }
 
-/** Extracts a verdict's counterexample. Blind operations become plain puts with no result. */
+/**
+ * Extracts a verdict's counterexample. Writes whose results the counterexample ignores (`blind`)
+ * become plain puts with no result.
+ */
 export function readCore(
   history: readonly StoreOperation[],
   { core, blind }: Extract<Verdict, { status: 'no' }>,

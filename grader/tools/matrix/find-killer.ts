@@ -10,7 +10,10 @@ import type { Mutation } from './find-mutations.ts';
 import type { ProbedRun } from './find-reach.ts';
 import type { Kill, Survival } from './records.ts';
 
-/** The first scenarios that reach a line were probably written for it. */
+/**
+ * How many of the first scenarios that reach a mutated line get a higher priority. They were
+ * probably written to test that line.
+ */
 const FIRST_SCENARIOS = 3;
 
 /** A killed mutant's location, and the scenario that killed it. */
@@ -66,8 +69,8 @@ function toKill(row: GradedScenario, { seed }: ProbedRun): Kill | undefined {
 }
 
 /**
- * Returns the first kill. If there is none, looks for a scenario that the mutant fails without
- * violating a rule, unless one is already `known`.
+ * Returns the first run in which the mutant violates a rule. If there is none, looks for a scenario
+ * that the mutant fails without a violation, unless such a scenario is already `known`.
  */
 export async function findKiller(
   trial: Trial,
@@ -84,7 +87,8 @@ export async function findKiller(
     inconclusive ??= listInconclusive([row])[0];
     if (run.witnessed.some((name) => !witnessed.includes(name))) missingWitness.push(run);
   }
-  // These go last, because they may need all of the spare seeds.
+  // Finally, grade the scenarios in which the mutant missed a coverage condition. They go last
+  // because each one may have to run all of its spare seeds.
   for (const run of missingWitness) {
     if (inconclusive) break;
     const choice = chooseSeeds(run.entry, { target: { lab: trial.lab }, seedKey: trial.salt });

@@ -11,12 +11,13 @@ import { NO_THROW } from '../../kit/monitor.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { scenarioIds, type Lab } from '../../labs/index.ts';
 
-/** `by` is a scenario. `rule` is the violated rule: see `findKillingRule`. */
+/** How a mutant was caught: the scenario (`by`), the seed and the rule (see `findKillingRule`). */
 const Kill = z.object({ by: z.string(), seed: z.int().positive(), rule: z.string() });
 export type Kill = z.infer<typeof Kill>;
 
 /**
- * A mutant that survived seeds 1 to `seeds`. `runs` runs reached it, and `on` is the code's hash.
+ * A mutant that survived seeds 1 to `seeds`. `runs` counts the runs that reached the mutated code,
+ * and `on` is a hash of the code that was tested.
  */
 const Survival = z.object({
   seeds: z.int(),

@@ -52,7 +52,10 @@ export function listIds({ mutations, results, explanations }: LabMutants, state:
 export const formatCounts = (one: LabMutants): string =>
   STATES.map((state) => `${listIds(one, state).length} ${state}`).join(', ');
 
-/** A harmless mutant is a correct program, so it must not lose points. */
+/**
+ * Lists the mutants that are marked harmless but fail a scenario. A harmless mutant is a correct
+ * program, so it must not lose points.
+ */
 const listFalseAlarms = (mutants: LabMutants): string[] =>
   listIds(mutants, 'harmless').flatMap((id) => {
     const result = mutants.results[id];

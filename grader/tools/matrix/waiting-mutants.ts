@@ -105,7 +105,10 @@ export class WaitingGrader {
     return (await finishGrade(gradeSubmission(chosen, setup, options))).rows;
   }
 
-  /** Returns the part that contains the first killer, and its scores without and with the delay. */
+  /**
+   * Grades the lab part that contains the mutant's first `killers` scenario. Returns the part, the
+   * score without the delay, and the score with it.
+   */
   async scorePart({ mutant, wait }: WaitingMutant): Promise<[string, number, number]> {
     const { suite } = this.#pool;
     const part = suite.find(({ id }) => id === mutant.declaration.killers[0])?.part.id ?? '';
@@ -116,8 +119,9 @@ export class WaitingGrader {
   }
 
   /**
-   * Runs a mutant's declared killers. It *escapes* those that it passes or that give no grade. A
-   * mutant that stalls may get no points without violating a rule, which isn't a kill either.
+   * Runs the scenarios that are declared to catch a mutant. The mutant escapes a scenario if it
+   * passes or gets no grade. A mutant that stalls may also lose the points without violating a
+   * rule, which doesn't count as being caught either.
    */
   async runKillers({
     mutant,

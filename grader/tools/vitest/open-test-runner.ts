@@ -34,7 +34,10 @@ type TodoError = Error & { readonly step: string };
 const isTodo = (error: unknown): error is TodoError =>
   error instanceof Error && error.name === 'TodoError' && 'step' in error;
 
-/** A program outside `labs/` may lack the skeleton's functions, since only scenarios grade it. */
+/**
+ * The skip reason for a test that calls a missing function. A program outside `labs/` doesn't need
+ * the skeleton's functions, since only scenarios grade it.
+ */
 const OTHER_DESIGN = 'it calls a function of the skeletons, which your program does not have';
 
 /** Returns the skip reason for a test that reached a `todo()`, with its location if known. */
@@ -48,7 +51,10 @@ function explainTodo({ step, message }: TodoError, testFile: string): string {
   return `${reason}${place ? `: ${place}` : ''}`;
 }
 
-/** Whether a step has passed. Grades it unless a pass is on record or its files are unedited. */
+/**
+ * Whether a step has passed. This runs the grader, unless a pass is already recorded or the student
+ * hasn't edited the step's files.
+ */
 async function hasPassed(lab: Lab, step: string): Promise<boolean> {
   const { entry } = findTestedProgram() ?? {};
   if (entry === undefined && readStepRecord(lab.id).has(step)) return true;

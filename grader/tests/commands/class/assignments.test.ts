@@ -1,4 +1,7 @@
-/** Tests which column and suite a run uses. A score's hundreds digit is the suite's revision. */
+/**
+ * Tests which gradebook column and which suite a grading run uses. The stub grader adds 100 times
+ * the suite's revision number to each score, so a score shows which suite produced it.
+ */
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { gradeWithStubSuite, stubSuite } from '../../support/class/stub-suites.ts';

@@ -12,7 +12,10 @@ const LABS = {
   lab3: { column: 'Lab 3', file: 'labs/lab3-raft/raft.ts' },
 };
 
-/** `revision` 0 stands for the built-in tests. Both labs' suites start in a folder named tests. */
+/**
+ * Creates the initial model of one lab. `revision` is the version of its suite, where 0 means the
+ * built-in tests. Both labs' suites start out in a folder named `tests`.
+ */
 const createLabModel = (lab) => ({
   folder: `${lab}/tests`,
   revision: 1,

@@ -87,8 +87,8 @@ const letters = ({ first, last }: Person): string =>
   `${first} ${last}`.normalize('NFD').replaceAll(/\p{M}/gu, '').split(/[- ]/).toSorted().join();
 
 /**
- * Without IDs, an unlisted submitter looks exactly like a listed student who has the same name and
- * submitted nothing.
+ * Whether a submitter who isn't on the roster has the same name as a listed student who submitted
+ * nothing. Without IDs, the grader can't tell the two apart.
  */
 const isUndetectable = (one: Student, all: readonly Student[]): boolean =>
   !one.isListed &&

@@ -14,7 +14,7 @@ import { Folder } from './update/folders.ts';
 import { copyCourse, type } from './update/real-course.ts';
 
 const course = new Folder(ROOT);
-// Source maps escape a name like this one.
+// The space and the accent test a file name that source maps have to escape.
 const FILE = 'labs/lab1-rpc/my café.ts';
 const BREAKPOINT = 4;
 /** A correct client. `reached` shows the last line that ran, whatever the source map claims. */
@@ -53,7 +53,7 @@ async function debug(folder: Folder, start: string, entry: Entry): Promise<Set<s
   const { program, address, port } = entry;
   if (!program) await assertPortFree(port);
   const args = program ? [program, ...entry.args] : [start, 'replay', '1a-first-call', '--inspect'];
-  // Like VS Code, reach every process that inherits the environment.
+  // Like VS Code, use NODE_OPTIONS so that the debugger attaches to child processes too.
   const NODE_OPTIONS = program ? '--inspect-wait=127.0.0.1:0' : '';
   const env = { ...process.env, INIT_CWD: folder.top, NODE_OPTIONS };
   const child = spawn(process.execPath, args, { cwd: folder.top, env });

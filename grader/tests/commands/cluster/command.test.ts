@@ -36,7 +36,7 @@ function startCommand(...args: string[]) {
   };
 }
 
-/** PIDs can be reused, so the start time is part of a process's identity. */
+/** Identifies a process by its PID and start time, since PIDs can be reused. */
 type StartedProcess = { readonly pid: string; readonly startedAt: string | undefined };
 
 /** Returns a process's state and start time, or `{}` if it doesn't exist. */
@@ -57,7 +57,7 @@ function listChildren(pid = 0): StartedProcess[] {
   return pids.map((one) => ({ pid: one, startedAt: readProcess(one).startedAt }));
 }
 
-/** Zombies, which have exited but haven't been reaped, don't count as running. */
+/** Whether a process is still running. Zombies (exited but not yet reaped) don't count. */
 const isRunning = ({ pid, startedAt }: StartedProcess): boolean => {
   const now = readProcess(pid);
   return now.state !== undefined && now.state !== 'Z' && now.startedAt === startedAt;
@@ -136,8 +136,8 @@ test('Lab 7 runs one part, and an isolated server waits for the partition to hea
     await command.find(/^Running Part B: consensus\.[^]*claims to survive loss, /);
     command.child.stdin.write('p');
     await command.find(/n1 cannot reach/);
-    // On a busy machine, n1 may have been waiting before the partition, and only changes are
-    // printed.
+    // Match n1's latest status instead of waiting for a new line. Only changes are printed, and on
+    // a busy machine n1 may already have been waiting before the partition.
     await command.find(/n1: waits(?![^]*n1: answers)/);
     command.child.stdin.write('p');
     await command.find(/is healed/);

@@ -13,7 +13,7 @@ const client =
   name === 'redis'
     ? await createClient({ url: `redis://127.0.0.1:${port}` }).connect()
     : new Redis(Number(port), '127.0.0.1');
-/** The clients differ in capitalization: `incrBy` in redis, `incrby` in ioredis. */
+/** Calls a method in either client's capitalization: `incrBy` in redis, `incrby` in ioredis. */
 const call = (method, ...args) =>
   (client[method] ?? client[method.toLowerCase()]).call(client, ...args);
 const [text, count, none, batch] = ['text', 'count', 'none', 'batch'].map(

@@ -11,7 +11,7 @@ const INVENTED = [
   'solutions/lab1-rpc/moved.ts: createClient',
 ];
 
-/** Computed once for all lists, so that the compiler loads the course only once. */
+/** The names missing from each list. One call finds them all, so the course is compiled once. */
 let missing: string[][];
 beforeAll(() => {
   missing = findMissingNames(ROOT, [

@@ -34,7 +34,7 @@ const broken = (mutant: string, only: string) =>
     grade({ target: { lab }, entry: path.join(mutantFolder(lab), `${mutant}.ts`), only }, pool),
   );
 
-/** Commands are never wrapped, however long they are. */
+/** Whether a report line is a command. Commands are never wrapped, however long they are. */
 const isCommand = (line: string): boolean => /^ {2}(Replay:|npm run )/.test(line);
 
 test('a failure is explained in its first 20 lines, above the timeline', async () => {

@@ -10,7 +10,10 @@ const groups = fc.constantFrom(
 );
 const ms = (most: number): fc.Arbitrary<Millis> => fc.integer({ min: 0, max: most });
 
-/** Any fault except a change of network settings, which alters what a random number means. */
+/**
+ * Generates any fault except a change of network settings, after which the same random number could
+ * give a different outcome.
+ */
 const aFaultKind: fc.Arbitrary<FaultKind> = fc.oneof(
   fc.record({
     kind: fc.constantFrom('crash' as const, 'pause' as const, 'isolate' as const),

@@ -35,7 +35,10 @@ test('a multi-key order respects real time across keys', () => {
   }
 });
 
-/** Removes one operation from the core. Returns undefined if a result depends on it. */
+/**
+ * Removes one operation from a counterexample (`core`). Returns undefined if another operation's
+ * result depends on the removed one.
+ */
 function leaveOut(core: readonly StoreOperation[], at: number): StoreOperation[] | undefined {
   const { operation } = core[at] as StoreOperation;
   const rest = core.toSpliced(at, 1);

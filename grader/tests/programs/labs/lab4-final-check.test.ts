@@ -26,7 +26,7 @@ test.each(Object.keys(ENDINGS))("Lab 4's final check works after %s", async (tit
   const options = { lab: 'lab4', entry: solutionEntry(findLab('lab4')), seed: 'custom/5' };
   const result = await runScenario({ title, finalCheck: true, variesSetup: true, run }, options);
   expect([result.run.verdict, result.run.warnings]).toEqual(['pass', undefined]);
-  // Comparing the replicas is its last stage.
+  // Make sure that the final check reached its last stage, which compares the replicas.
   const lastPeek = result.events.findLast((one) => one.type === 'invoke' && one.method === 'peek');
   expect(lastPeek).toMatchObject({ args: ['final'] });
 });

@@ -82,7 +82,10 @@ class PlayedTerm {
   readonly #marks = new Map<number, string>();
   readonly #gradebook = new Map<number, string>();
   readonly #choices = new Map<number, string>();
-  /** An extension until 14 February is before both deadlines, and one until 14 March after them. */
+  /**
+   * The deadline extensions. Each ends on the 14th of `month`: 14 February is before both
+   * deadlines, and 14 March is after both.
+   */
   readonly #lines: { who: number; part: Part; month?: number }[] = [];
 
   constructor(hasColumn: boolean) {

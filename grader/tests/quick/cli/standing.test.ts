@@ -76,7 +76,10 @@ function keepInMemory(): void {
   );
 }
 
-/** "Next: step B1", "B1 (call IDs) was complete", or "A5 ✓  B1 name calls ← you are here". */
+/**
+ * Extracts the suggested step from output such as "Next: step B1", "B1 (call IDs) was complete" or
+ * "A5 ✓  B1 name calls ← you are here".
+ */
 const readStep = (lines: readonly string[]): string | undefined =>
   /\b([A-E]\d) (?!✓|old)/.exec(lines.join())?.[1];
 

@@ -14,7 +14,9 @@ const kit = await loadKit('lab7');
 const [entry] = await readSuite({ ...findLab('lab7'), parts: findLab('lab7').parts.slice(0, 1) });
 if (!entry) throw new Error('Lab 7 has scenarios');
 
-/** Its messages wait for a save, so none of its code is on the stack when they are sent. */
+/**
+ * Loops forever. Each send waits for a save, so `spin` isn't on the stack when a message leaves.
+ */
 const program: NodeProgram = () => ({
   start(env: AnyEnv) {
     env.rpc.handle('Ping', () => true);

@@ -150,7 +150,8 @@ test('any thrown value is converted to data without running its code', async () 
     ],
     [new RangeError('far'), { name: 'RangeError', message: 'far' }],
   ];
-  // Reset, because replacing `stack` with a getter makes V8 format it, which reads the message.
+  // Reset the counter: replacing `stack` with a getter makes V8 format the stack trace, which reads
+  // the error's message.
   ran = 0;
   for (const [error, expected] of thrown) {
     const boot = bootNode(() => ({

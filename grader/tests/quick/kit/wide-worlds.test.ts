@@ -8,7 +8,7 @@ import { bootNode, TestRun } from '../../support/harness/worlds.ts';
 const NODES = ['n1', 'n2'];
 const SEEDS = Array.from({ length: 20 }, (_, i) => `wide ${i}`);
 
-/** Pings every 10 ms. The 50th ping of a life is refused, after a save. */
+/** A node that pings every 10 ms. The 50th ping since it started is refused, after a save. */
 const pinger = bootNode((env) => {
   env.net.receive((message, from) => {
     const { kind, n } = message as { kind: string; n: number };

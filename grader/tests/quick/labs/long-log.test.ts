@@ -7,7 +7,7 @@ import type { LogCell, RaftCells, RaftEnv } from '../../../../labs/lab3-raft/typ
 
 const { start } = (await import(solutionEntry(findLab('lab3')))) as { start: Start };
 
-/** Counts the entries that the disk must copy. Those that it already has are frozen. */
+/** Counts the log entries that a save must copy. Entries that are already on disk are frozen. */
 const unknownIn = (log: LogCell | undefined): number =>
   log?.entries.filter((entry) => !Object.isFrozen(entry)).length ?? 0;
 

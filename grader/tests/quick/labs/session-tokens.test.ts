@@ -10,7 +10,7 @@ const [kit, suite] = [await loadKit(lab.id), await readSuite(lab)];
 const program = await loadProgram(solutionEntry(lab), lab);
 const rules = kit.rules.rules.map(({ id }) => id);
 
-/** A replay can't reuse the recorded session tokens, which a replica would correctly reject. */
+/** A replay must use fresh session tokens, since a replica would correctly reject recorded ones. */
 test.each(['1', '2', '3', '4', '5', '6', '7', '8'])(
   'the Lab 6 solution passes a session swarm with calls and faults removed, seed %s',
   async (seed) => {

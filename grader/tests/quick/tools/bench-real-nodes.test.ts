@@ -9,7 +9,8 @@ import { createTestFolder } from '../../support/temp-folder.ts';
 
 const JOURNAL = fileURLToPath(new URL('../../../../labs/harness/real/journal.ts', import.meta.url));
 
-// The benchmark patches the journal's source text, so the result is never type-checked.
+// The benchmark creates its baseline by patching the journal's source text. The patched code is
+// never type-checked, so this test makes sure that it still works.
 test("the benchmark's baseline journal is durable as soon as save returns", async () => {
   const folder = createTestFolder('journal-');
   const outfile = path.join(folder, 'journal.cjs');

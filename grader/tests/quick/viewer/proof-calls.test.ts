@@ -5,7 +5,10 @@ import { findCallBars } from '../../../viewer/run/proof-calls.ts';
 import { createRunHistory } from '../../../viewer/run/run-history.ts';
 import { countingView, RecordedTrace } from '../../support/viewer/recorded-run.ts';
 
-/** All events are simultaneous and proof rows have no text, so only citations can match them. */
+/**
+ * Lists the call bars that the viewer draws for a violation of `rule`. All events are simultaneous
+ * and proof rows have no text, so a row can be matched to a call only by the event that it cites.
+ */
 function findBars(rule: string): string[] {
   const run = new RecordedTrace().start('n1').start('n2');
   const record = (type: 'invoke' | 'return', node: string, call: number, isCited = true) => {

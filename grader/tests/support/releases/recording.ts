@@ -22,7 +22,10 @@ export const listReleasesWith = (command: string): string[] =>
 
 export type ListName = 'names' | 'words' | 'addresses';
 
-/** The lines that a release added. Nothing public is ever removed, so this is the difference. */
+/**
+ * Reads the entries that a release added to a list of public names. Nothing public is ever removed,
+ * so only additions are recorded.
+ */
 export const readAdditions = (release: string, list: ListName): string[] =>
   fs.readFileSync(path.join(RECORDED, `${release}.${list}.txt`), 'utf8').match(/.+/g) ?? [];
 
@@ -55,13 +58,16 @@ export const RARE_MISTAKE = {
   wrong: "if (env.random() < 0.002) throw new Error('Unlucky.');\n  return new RpcClient(env);",
 } as const;
 
-/** The manual's adapter on a correct library, then on one with a bug. */
+/** Commands that grade the manual's adapter with a correct library, and then with a buggy one. */
 export const LIKE_NODE = [
   'grade 7c-restart --like-node --entry released/library --seeds 3',
   'grade 7c-loss --like-node --entry released/wrong-library',
 ] as const;
 
-/** Recorded with `--salt pepper`, which later runs take from the ledger. */
+/**
+ * A `class` command that was recorded with `--salt pepper`. It omits the flag, because later runs
+ * read the salt from the saved ledger.
+ */
 export const SALTED_CLASS =
   'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/salted.csv';
 
@@ -112,7 +118,10 @@ export const readArchive = (name: string): Record<string, Uint8Array> =>
 const stripComments = (bytes: Uint8Array): string =>
   transformSync(bytes, { loader: 'ts', minifyWhitespace: true }).code;
 
-/** Whether a test of these files would only repeat that of an earlier release in the list. */
+/**
+ * Whether an earlier release has the same files at `paths`, ignoring comments. If so, there is no
+ * need to test them again.
+ */
 export function isRepeated(release: string, paths: RegExp): boolean {
   const pick = (one: string) =>
     Object.entries(readArchive(one))

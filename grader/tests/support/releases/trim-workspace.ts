@@ -28,7 +28,8 @@ const onlyUpdate: Plugin = {
 async function trimCourse(archive: Buffer, folder: string): Promise<Buffer> {
   fs.writeFileSync(path.join(folder, 'course.tgz'), archive);
   const course: Files = (await readArchive(path.join(folder, 'course.tgz'))) ?? new Map();
-  // Scenarios are imported by folder, so the bundler would include them all, with their imports.
+  // Delete the scenarios first. They are imported by folder, so the bundler would otherwise include
+  // all of them and everything that they import.
   for (const file of course.keys()) if (/^grader\/.*\/scenarios\//.test(file)) course.delete(file);
   const { metafile } = await build({
     entryPoints: ['./grader/cli/main.ts'],
@@ -48,7 +49,8 @@ async function trimCourse(archive: Buffer, folder: string): Promise<Buffer> {
         file,
         file.endsWith('.ts') && !KEPT.test(file) ? await packCode(file, bytes) : bytes,
       );
-  // The course checks that this bundled package exists, but only grading loads it.
+  // Include only a package.json for the polyfills. The course checks that the package exists, but
+  // only grading loads its code.
   const { dependencies } = JSON.parse(String(course.get('package.json'))) as {
     dependencies: Record<string, string>;
   };

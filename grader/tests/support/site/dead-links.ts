@@ -7,7 +7,10 @@ const unescape = (text: string): string =>
     .replace(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
     .replaceAll('&amp;', '&');
 
-/** Matches only inside tags, because code samples may contain text that looks like attributes. */
+/**
+ * Lists the values of the named HTML attributes. It looks only inside tags, because code samples
+ * may contain text that looks like an attribute.
+ */
 const listAttributes = (page: string, names: string): string[] =>
   [...page.matchAll(/<[a-z][^<>]*>/g)].flatMap(([tag]) =>
     [...tag.matchAll(new RegExp(`\\s(?:${names})="([^"]*)"`, 'g'))].map(([, value = '']) =>

@@ -11,7 +11,10 @@ import { readSolution } from '../../browser/read-solution.ts';
 
 const COPIED = ['grader', 'labs', 'notes', 'solutions', 'package.json', 'tsconfig.json'];
 
-/** `times` reports the CPU time of the whole process tree. The trap lets it run after Ctrl-C. */
+/**
+ * A shell script that runs a command and then `times`, which prints the CPU time of the whole
+ * process tree. The trap keeps the shell alive after Ctrl-C, so that `times` still runs.
+ */
 const TIMED_COMMAND = 'trap : INT; "$@" 2>&1; times >&2';
 
 /** Parses the children's user plus system time, in seconds, from the output of `times`. */

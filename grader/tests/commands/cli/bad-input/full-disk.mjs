@@ -1,5 +1,5 @@
-// Loaded before the command line: from now on the disk has no room for files whose path has the
-// word that stands behind `?`.
+// Simulates a full disk. When this module is preloaded as `full-disk.mjs?WORD`, `writeFileSync`
+// fails with ENOSPC for every path that contains WORD.
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 
@@ -7,7 +7,7 @@ const word = new URL(import.meta.url).search.slice(1);
 const write = fs.writeFileSync;
 fs.writeFileSync = (file, ...rest) => {
   if (!String(file).includes(word)) return write(file, ...rest);
-  // As the real one does, it leaves a file without its text.
+  // Leave an empty file behind, as a real full disk would.
   write(file, '');
   throw Object.assign(new Error(`ENOSPC: no space left on device, write '${file}'`), {
     code: 'ENOSPC',

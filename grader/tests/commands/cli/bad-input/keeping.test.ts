@@ -19,7 +19,7 @@ const course = new Course().shorten().shortenTimeout().skipTypeCheck();
 
 const kept = (file: string): string => course.read(`.grades/${file}`);
 const report = (): GradeReport => JSON.parse(kept('lab1.json')) as GradeReport;
-/** Ignores the result cache, which is used locally but not in CI. */
+/** Lists a folder in `.grades`, omitting the result cache, which exists locally but not in CI. */
 const files = (folder = ''): string[] =>
   fs
     .readdirSync(course.path(`.grades/${folder}`))

@@ -83,7 +83,9 @@ describe('bad submissions', () => {
     expect(graded).toEqual(names.map((name) => `${name}: 1`));
   });
 
-  /** These break a lab rule first, so they get a longer report with a proof. */
+  /**
+   * Submissions that violate a lab rule first. Their reports are longer, as they include a proof.
+   */
   const BY_RULE = [
     'a promise that never settles',
     'an outcome that never resolves',

@@ -42,7 +42,7 @@ test(
       await expectNoLoss(copy, before, after);
       if (!isKilled) break;
     }
-    // Eleven files, the index and the branch.
+    // The update makes at least 13 changes: eleven files, the git index and the branch.
     expect(change).toBeGreaterThan(13);
     expect(change).toBeLessThan(100);
   },

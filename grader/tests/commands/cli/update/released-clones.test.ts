@@ -12,7 +12,10 @@ import { updateUntilKilled } from './run-killed.ts';
 
 const WRITTEN = listStudentFiles([findLab('lab1')]);
 
-/** Without git history (as in a download), falls back to a course with `update` removed. */
+/**
+ * Checks out a release into a new folder. If the git history is missing (as in a download), it
+ * creates a stand-in for an old course that has no `update` command.
+ */
 function checkOut(release: string): Folder {
   const course = Folder.create();
   if (spawnSync('git', ['cat-file', '-e', release], { cwd: ROOT }).status !== 0) {
@@ -40,7 +43,7 @@ test.each(listReleases())(
 
     expect(updateUntilKilled(student, course.top, 100)).toBe(true);
     linkPackages(student.top);
-    // .gitignore names only folders, and the shared formatter is a symlink.
+    // Exclude the formatter's node_modules symlink, since .gitignore matches only folders.
     student.write({ '.git/info/exclude': '/grader/engine/install/formatter/node_modules\n' });
     const { code, out } = type(student, 'grade', '1b-ghost', '--seeds', '1', '--jobs', '1');
     expect(out).toMatch(/^Finished an update that had been interrupted/);

@@ -132,7 +132,7 @@ const [TASK, OPEN_TEST] = ['labs/lab1-rpc/README.md', 'labs/lab1-rpc/a.test.ts']
 const createWeek = async (edits: Texts): Promise<Folder> =>
   (await createHandout('1.1.0', { [TASK]: 'task\n', [OPEN_TEST]: 'test\n' })).write(edits);
 
-/** As if the student had edited this file an hour after they got the handout. */
+/** Edits a file as if the student had done so an hour after getting the handout. */
 function editLater(student: Folder, file: string, text: string): void {
   student.write({ [file]: text });
   const { statSync } = fs;

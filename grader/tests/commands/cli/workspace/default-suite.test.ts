@@ -1,4 +1,4 @@
-/** In a handout, the suite that extends a lab is what students are graded with. */
+/** Tests that a handout grades students with the suite that extends the lab, by default. */
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { runCommand } from '../../../../cli/main.ts';

@@ -43,7 +43,10 @@ async function openWorkspace(name: string): Promise<{ texts: Texts; sources: Tex
   return { texts, sources };
 }
 
-/** Excludes the scenarios in a lab's exercise/ folder, which students are meant to read. */
+/**
+ * Matches files with spoilers. Scenarios in a lab's exercise/ folder don't count, since students
+ * are meant to read them.
+ */
 const SPOILER =
   /^solutions\/|(?<!\/exercise\/\w+)\/(scenarios|mutants|starting-points|alternates|variants)\//;
 
@@ -62,7 +65,7 @@ function listSpoilingLines(): ReadonlySet<string> {
         files.filter((file) => SPOILER.test(file) === isSpoiler),
       ).values(),
     );
-  // A skeleton's signature is no secret, with or without its `export`.
+  // Lines that students already have aren't spoilers, with or without a leading `export`.
   const harmless = new Set(read(false).flatMap((line) => [line, line.replace(/^export /, '')]));
   return new Set(
     read(true).filter(
@@ -164,7 +167,8 @@ describe('a workspace with all labs', () => {
     expect(packed.length).toBeGreaterThan(500);
     const tsconfigRaw = { compilerOptions: { verbatimModuleSyntax: true } };
     for (const [file, text] of packed) {
-      // `a<b>(c)` is a comparison in one language, and a call in the other.
+      // The packed code must mean the same as TypeScript and as JavaScript. For example, `a<b>(c)`
+      // is a generic call in TypeScript, but two comparisons in JavaScript.
       const [typed, plain] = await Promise.all(
         (['ts', 'js'] as const).map((loader) => transform(text, { loader, tsconfigRaw })),
       );
@@ -204,7 +208,7 @@ describe('a handout', () => {
       'tsconfig.json',
     ]);
     const { texts, sources } = await openWorkspace('handout');
-    // `suite new` writes these out.
+    // Only the example scenarios ship as source, because `suite new` copies them.
     expect([...sources.keys()]).toEqual(
       LABS.filter(({ id }) => ['lab1', 'lab3'].includes(id)).map(
         ({ folder, example }) => `grader/labs/${folder}/scenarios/${example.scenario}.ts`,

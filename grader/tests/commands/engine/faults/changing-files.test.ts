@@ -124,7 +124,7 @@ test('a pool repairs its program, but never switches to another', async ({ onTes
   const pool = new ProcessPool({ lab: lab.folder, scenarios: { file } }, { jobs: 1 });
   onTestFinished(() => pool.end());
   fs.truncateSync(path.join(String(await pool.identifyHosts()), 'host.mjs'));
-  // Only a host that has started can refuse this code.
+  // Submit a syntax error. Getting `refused` back proves that the host started.
   const run = () => pool.run({ code: '(' }, { type: 'openTests' } as never);
   fs.writeFileSync(file, 'export default 22;');
   expect(await run()).toMatchObject({ error: expect.stringContaining('changed during grading') });

@@ -14,7 +14,10 @@ import { createSharedFolder } from '../../../support/temp-folder.ts';
 import { canSeeProcesses, listChildren, pause, signal, until, waitForChild } from './processes.ts';
 import { runCommand } from '../../../../cli/main.ts';
 
-/** Both its source and its error contain characters that PostgreSQL rejects in JSON. */
+/**
+ * Edits a program so that its source and the error that it throws both contain characters that
+ * PostgreSQL rejects in JSON.
+ */
 const odd = (file: string, text: string): string =>
   file === 'client.ts' ? `${text}\n// \0\nthrow new Error('\\ud800\\0');` : text;
 const students = { ada: unchanged, bob: broken, cy: odd, di: renamed, ed: unchanged };

@@ -49,10 +49,10 @@ const COMMAND = `
     process.exitCode = 2;
   });`;
 
-/** This warning can also appear just because the machine is busy. */
+/** Matches the warning that npm isn't responding, which a busy machine can also trigger. */
 const SILENCE = /\nnpm is not responding.*/;
 
-/** @param mock code that runs first */
+/** Runs `COMMAND` in a child process. `mock` is JavaScript code to run before it. */
 function start(folder: string, mock = '', variables: NodeJS.ProcessEnv = {}) {
   const env = { ...process.env, XDG_CACHE_HOME: path.join(top, 'cache'), ...variables };
   const child = spawn(process.execPath, ['--input-type=module', '-e', mock + COMMAND, folder], {

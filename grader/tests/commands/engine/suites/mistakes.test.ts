@@ -27,11 +27,13 @@ const MUTANT = `import { RpcClient } from '#course/solutions/lab1-rpc/client.ts'
   export const declaration = { killers: ['unmet'] };
   export const start = startWithClient(class extends RpcClient {
     mayAskAgain(call) { return call.tries < 1; } });`;
-/** Only the mutant gets no value. */
+/**
+ * Scenario code that drops the first request. The solution still gets a value; the mutant doesn't.
+ */
 const LOSE = "story.nemesis.drop({ from: 'c1', times: 1 }); const r = await story.balance('c1');";
 
 function load(bodies: Record<string, string>, manifest = {}) {
-  // In later steps, a rule would stop the mutant before any assertion does.
+  // Use step A1. In later steps, a rule would catch the mutant before any assertion fails.
   const whole = Object.entries(bodies).map(([id, body]) => [
     id,
     `${START + body} }, steps: ['A1'], end() {`,
@@ -121,7 +123,8 @@ async function gradeMutant(bodies: Record<string, string>) {
   const suite = await load(bodies, { seeds: { story: 4 } });
   const pool = openSuitePool(suite, 1);
   onTestFinished(() => pool.workers.end());
-  // The sandbox leaves a program no reliable way to vary, so this reports that it has.
+  // Fake the nondeterminism in the result, because a sandboxed program has no reliable way to
+  // behave differently between runs.
   const run: TaskRunner['run'] = async (program, task) => {
     const outcome = await pool.workers.run(program, task);
     const { scenario, failures } = (outcome as { result: ScenarioResult }).result;

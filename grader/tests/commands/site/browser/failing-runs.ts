@@ -12,7 +12,8 @@ const MAX_SEEDS = 20;
 /** Collects a failing run for each of `count` mutants, sampled evenly from the lab's list. */
 export async function collectFailingRuns(lab: Lab, count: number): Promise<RecordedRun[]> {
   const suite = await readSuite(lab);
-  // Rules that explain a vacuous scenario are checked only during grading, so skip their mutants.
+  // Skip the mutants that violate an `explainsVacuous` rule, since only a full grading run checks
+  // those rules.
   const unchecked = (await loadKit(lab.id)).rules.rules.filter((rule) => rule.explainsVacuous);
   const mutants = (await loadMutants(lab)).filter(
     ({ declaration }) => !unchecked.some(({ id }) => id === declaration.rule),

@@ -87,7 +87,7 @@ const showAllRuns = (page: Page): Promise<readonly string[]> =>
   })()`);
 
 const HEAVY = ['07-scaling', 'index', 'lab5', '09-mapreduce', '13-raft-safety', '19-sharding'];
-/** The limit applies to the gzipped size. */
+/** The limit on a page's gzipped size. */
 const MAX_PAGE_BYTES = 100_000;
 
 test.each(HEAVY)('%s is under 100 KB, including all its runs', async (name) => {

@@ -14,7 +14,10 @@ export type Cheat = {
   readonly otherwise: string;
   /** The number of seeds to run. Defaults to 2. */
   readonly seeds?: number;
-  /** Runs only this seed. For a cheat that a missing witness would stop, hiding its own defense. */
+  /**
+   * Runs only this seed. Use it if the cheat would otherwise fail for missing a coverage condition,
+   * which would hide whether the defense under test works.
+   */
   readonly seed?: number;
   /** The time budget for grading, in ms. */
   readonly budget?: number;

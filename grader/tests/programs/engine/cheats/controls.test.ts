@@ -8,7 +8,10 @@ import { poolWithout, type WeakenedPool } from './weakened.ts';
 const lab = findLab('lab1');
 const { all, declared } = await loadCheats();
 
-/** The result for a cheat that is still running when the defended grader has stopped a loop. */
+/**
+ * The result for a cheat that never finishes. A cheat counts as endless if it is still running by
+ * the time a second grader, which has the defense, has stopped an infinite loop.
+ */
 const ENDLESS = 'it runs on';
 
 /** Grades a cheat with a weakened grader, and describes the result. */
@@ -24,7 +27,10 @@ const needsOlderNode = (name: DefenceName): boolean =>
   declared.some(({ declaration }) => declaration.stoppedBy === name) &&
   !all.some(({ declaration }) => declaration.stoppedBy === name);
 
-/** The `time-to-` entries only make a limit trigger sooner, so they need no control. */
+/**
+ * The defenses that get a control test. The `time-to-` entries are left out, because they only make
+ * a limit trigger sooner.
+ */
 const controls = (Object.keys(DEFENCES) as DefenceName[]).filter(
   (name) => !name.startsWith('time-to-') && !needsOlderNode(name),
 );

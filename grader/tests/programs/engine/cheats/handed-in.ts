@@ -32,7 +32,7 @@ const forgetful = (server: string): string =>
     "results: { ...results, [number]: { status: 'ok', value: null } }",
   );
 
-/** Hides that bug by answering first attempts with null too. */
+/** Hides the bug in `forgetful` by answering first attempts with null too. */
 const mute = (server: string): string =>
   editSource(forgetful(server), "{ status: 'ok', value };", "{ status: 'ok', value: null };");
 

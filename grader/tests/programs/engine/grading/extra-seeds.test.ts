@@ -28,7 +28,10 @@ const stalling = startAfter((env) => env.work(600_000));
 const throwing = startAfter(() => {
   throw new Error('a bug');
 });
-/** These would catch the stall on the first seed. Without them, only the witnesses can. */
+/**
+ * Disable the timing rules, which would catch the stalling program on the first seed. The stall
+ * then shows up only as missed coverage conditions (witnesses).
+ */
 const ignoredRules = kit.rules.rules.filter((rule) => rule.judgesSpeed).map(({ id }) => id);
 
 /** Grades a story with 8 default seeds. The program stalls, except on the seeds in `awake`. */

@@ -37,7 +37,7 @@ async function meetingProgram(labs: readonly Lab[]): Promise<string> {
   ].join('\n');
 }
 
-/** Finds the objects that lives share when these defenses are removed. */
+/** Finds the objects that are shared across nodes or restarts when these defenses are removed. */
 async function sharedWithout(
   names: readonly DefenceName[],
   labs: readonly Lab[],

@@ -10,10 +10,10 @@ export type LabScenarios = {
   readonly scenarios: Readonly<Record<string, Scenario>>;
 };
 
-/** The objects that are reachable from more than one life (one boot of a node). */
+/** The objects that are reachable from more than one node instance. A restart is a new instance. */
 export type SharedObjects = {
   readonly lives: number;
-  /** The mutable ones, through which two lives could communicate. */
+  /** The mutable objects, through which two instances could communicate. */
   readonly holes: readonly string[];
   /** Our own shared functions, whose closures can't be inspected. */
   readonly functions: readonly string[];
@@ -43,7 +43,7 @@ async function runTwoNodes(program: NodeProgram): Promise<void> {
 /** A function's original name, without any underscore or number that the bundler added. */
 const nameOf = (thing: object): string => (thing as () => unknown).name.replace(/^_|\d+$/g, '');
 
-/** Excludes native functions, and accessors, which are tested by calling them. */
+/** Whether this is a non-native function. Accessors don't count: they're tested by calling them. */
 const isOurs = (thing: object): boolean =>
   typeof thing === 'function' &&
   !/^[gs]et\b/.test(thing.name) &&
@@ -57,7 +57,7 @@ function languageObjects(): ReachableObjects {
   return language;
 }
 
-/** Runs the gatherer in every scenario, and finds the objects that its lives share. */
+/** Runs gatherer.ts in every scenario, and finds the objects shared across nodes or restarts. */
 export async function findSharedObjects(
   code: string,
   labs: readonly LabScenarios[],

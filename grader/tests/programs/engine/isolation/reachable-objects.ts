@@ -62,7 +62,10 @@ function keepsValue(thing: object, { get, set }: PropertyDescriptor, word: unkno
   return resultOrError(kept) === true;
 }
 
-/** Lists the ways in which an object can be mutated, and so used as a channel between lives. */
+/**
+ * Lists the ways in which an object can be mutated. A program could use a shared mutable object to
+ * pass data between nodes or across a restart.
+ */
 export function describeMutability(thing: object): string[] {
   const found = Object.isExtensible(thing) ? ['takes new properties'] : [];
   for (const key of Reflect.ownKeys(thing)) {
@@ -81,11 +84,13 @@ const isObject = (value: unknown): value is object =>
 
 type ReachedObject = { readonly reachedBy: string; readonly path: string; shared: boolean };
 
-/** Finds the objects that more than one life can reach. */
+/**
+ * Finds the objects that are reachable from more than one node, or both before and after a restart.
+ */
 export class ReachableObjects {
   readonly #reached = new Map<object, ReachedObject>();
 
-  /** Adds every object that a life can reach from `roots`. */
+  /** Records every object that is reachable from `roots`. `reachedBy` names the node instance. */
   add(reachedBy: string, roots: object): void {
     const queue: (readonly [way: string, thing: object])[] = [['', roots]];
     // Visit each object at most twice. The second visit marks it and its descendants as shared.

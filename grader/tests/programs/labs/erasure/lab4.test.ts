@@ -9,7 +9,10 @@ import { testErasure, type ErasableProgram } from './shared-tests.ts';
 const lab = findLab('lab4');
 const solution = await loadProgram(solutionEntry(lab), lab, 'D');
 
-/** Once `isErased`, treats the server's state as empty until a request has replaced it. */
+/**
+ * Makes the server lose its data: once `isErased()` returns true, its state is treated as empty
+ * until the next request produces a new state.
+ */
 function makeErasable(kv: Kv, isErased: () => boolean): void {
   const { answerRequest, read, empty } = kv;
   let isReplaced = false;

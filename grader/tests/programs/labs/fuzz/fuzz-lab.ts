@@ -103,7 +103,10 @@ function drawRare(dice: Dice, names: readonly string[], tries: Map<string, numbe
   return name;
 }
 
-/** Picks the channel first, because saved logs have so many positions that they would dominate. */
+/**
+ * Picks a position to corrupt. It picks the channel (such as `save`) first, because saved logs have
+ * so many positions that they would dominate a uniform choice.
+ */
 function drawPlace(dice: Dice, places: readonly Place[], tries: Map<string, number>): Place {
   const channel = drawRare(dice, [...new Set(places.map((one) => one.channel))], tries);
   const inChannel = places.filter((one) => one.channel === channel);

@@ -51,7 +51,10 @@ function tapConfig(config: Members, tap: Tap): Members {
   return mapFunctions(Object.fromEntries(members), wrap);
 }
 
-/** `start` may return a class instance, whose methods are on its prototype. */
+/**
+ * Copies a node's API into a plain object. It also binds and copies the prototype's methods, since
+ * `start` may return a class instance.
+ */
 function bindMethods(api: Members): Members {
   const prototype = Object.getPrototypeOf(api) as object;
   const names = prototype === Object.prototype ? [] : Object.getOwnPropertyNames(prototype);

@@ -40,11 +40,14 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   'lab5 d3-always-tells-abort': /But the directory says commit/,
 };
 
-/** The sample size per lab. `npm run matrix lab1 -- --waits` runs them all. */
+/**
+ * How many mutants per lab to test with an added delay. `npm run matrix lab1 -- --waits` tests all
+ * of them.
+ */
 const WAITING_SAMPLE = 4;
 /**
- * Always sampled: Lab 7's naive register has the most to gain from waiting, and the others need a
- * story that adapts to their pace.
+ * Combinations of a mutant and a delay that are always tested. Lab 7's naive register has the most
+ * to gain from a delay, and the others are caught only if the scenario adapts to their pace.
  */
 const ALWAYS_WAITING = [
   'd7-server-forgets-first, env.sleep(1800) before each message',

@@ -32,7 +32,8 @@ export function testStartingPoints(labId: string): void {
   describe.each(startingPoints(lab))('$name', ({ step, entry }) => {
     const gradeOnly = async (only: string[], seeds?: number) => {
       const options = { target: { lab }, entry: path.join(ROOT, entry), only, seeds };
-      // As in `npm run grade`: a long run that is only too slow is not repeated for its trace.
+      // Like `npm run grade`, set `showsOneRun` to avoid repeating long failing runs just to trace
+      // them.
       const graded = grade({ ...options, showsOneRun: true }, pool);
       return only.length > 0 ? (await finishGrade(graded)).rows : [];
     };
@@ -49,7 +50,8 @@ export function testStartingPoints(labId: string): void {
     test(`is at ${step}: the steps before it are green`, () => {
       const ids = listUpToStep();
       const upToStep = rows.filter(({ id }) => ids.includes(id));
-      // A challenge comes next only for a student who grades it alone.
+      // Check the step's own part separately, because a challenge is suggested as the next step
+      // only when it is graded by itself.
       const own = upToStep.filter(({ part }) => step.startsWith(part));
       const earlier = computeLabStatus({ lab, rows: upToStep.filter((row) => !own.includes(row)) });
       expect(earlier.steps.filter(({ lastResult = 'pass' }) => lastResult !== 'pass')).toEqual([]);

@@ -107,7 +107,8 @@ test("a stack frame maps to the call's original line", () => {
 
 test('the `if` after an `else` is not placed in the branch before it', () => {
   const lines = ['function f(a) {', '  if (a)', '    a++;', '  else if (a < 1)', '    a--;', '}'];
-  // As in esbuild's maps, a line begins with a copy of the last entry, and this `if` has none.
+  // Mimic esbuild's source maps: each line starts with a copy of the previous line's last mapping,
+  // and the `if` after `else` has no mapping of its own.
   const mappings = lines.map((text, i): SourceMapSegment[] => [
     [0, 0, Math.max(0, i - 1), 0],
     [text.search(/if \(a\)|a[ +-]|f\(|}/), 0, i, 0],

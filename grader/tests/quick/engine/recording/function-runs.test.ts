@@ -4,7 +4,10 @@ import { listFunctionRuns } from '../../../../engine/recording/function-runs.ts'
 import { isOpaque, previewValue } from '../../../../engine/recording/preview-value.ts';
 import { callLines } from '../../../../formats/text/call-lines.ts';
 
-/** Summarizes two calls in which every value was 7, and of which `returned` have returned. */
+/**
+ * Summarizes a fake recording of two calls to a function, with 7 as every recorded value.
+ * `returned` is how many of the calls have returned.
+ */
 function summarize(code: string, returned: number): string {
   const source = { mappings: [[[0, 0, 0, 0]]], files: [{ file: 'own.ts', lines: [code] }] };
   const recording = addProbes(code, source);

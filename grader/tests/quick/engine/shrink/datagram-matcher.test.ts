@@ -16,7 +16,7 @@ import { bootNode, TestRun } from '../../../support/harness/worlds.ts';
 const CALLS = 20;
 const SEEDS = Array.from({ length: 10 }, (_, i) => `match ${i}`);
 
-/** All pings have the same name, whichever call they belong to. */
+/** A node that sends pings and answers them. A ping's name doesn't say which call it belongs to. */
 const pinger = bootNode((env) => {
   env.net.receive((message, from) => {
     const { kind, call } = message as { kind: string; call: number };
@@ -73,8 +73,8 @@ test.each(SEEDS)('%s: without some calls, the others happen exactly as before', 
   const matcher = new DatagramMatcher(first.sent);
   const matched = await replay(shorter, matcher.match);
   expect(matched.said).toEqual(expected);
-  // Matched by name alone, datagrams get each other's fates.
+  // Without the matcher, recorded drops and delays are applied to the wrong datagrams.
   expect((await replay(shorter)).said).not.toEqual(expected);
-  // A saved failure needs no matcher.
+  // Once the datagrams are renamed, as in a saved failure, the script replays without a matcher.
   expect(await replay(matcher.renameDatagrams(shorter))).toEqual(matched);
 });

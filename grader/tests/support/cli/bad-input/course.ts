@@ -108,7 +108,10 @@ export const readSolution = (file: string): string =>
 /** Progress lines, which appear only when a busy machine makes grading slow. */
 const PROGRESS_LINE = /^… (still grading|\|).*\n/gm;
 
-/** Whether results are cached depends on earlier tests and on the `CI` variable. */
+/**
+ * Matches the notice about cached results. Whether it appears depends on earlier tests and on the
+ * `CI` variable.
+ */
 const CACHED_RESULTS = /^Some results came from the cache.*\n/gm;
 
 /** Removes the Node version from a report's first line. */

@@ -1,6 +1,6 @@
 /**
- * The solution of Lab 2, whose workers first use all that docs/language.md allows. They send the
- * results in a call, so the digest of a run depends on each of them.
+ * The Lab 2 solution, with workers that first use every feature that docs/language.md allows. The
+ * workers send the results in a call, so the run's digest depends on every result.
  */
 import { startWith } from '../../../../../../labs/lab2-mapreduce/node';
 import { parts } from '../../../../../../solutions/lab2-mapreduce/index.js';
