@@ -1,4 +1,4 @@
-/** The key-value store in the crash test. */
+/** Configures the crash test for the key-value store. */
 import type { NodeId, Plain } from '#harness';
 import type { CrashTest } from '../../kit/cluster-lab.ts';
 import { HISTORY_RULES } from './rules/history/explain-violation.ts';
@@ -7,7 +7,7 @@ import { StoreClient } from './story/crash-test-client.ts';
 
 const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 const CLIENT: NodeId = 'c1';
-/** Stays below the server's session limit. */
+/** Few enough clerks that the servers can keep a session for each. */
 const CLERKS = 16;
 const KEYS = ['a', 'b', 'c', 'd', 'e'];
 

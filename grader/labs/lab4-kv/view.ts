@@ -144,7 +144,7 @@ function describeNode(
   return { ...card, lines: [...card.lines, ...(store ? describeStore(store, shownValues) : [])] };
 }
 
-/** Lab 3's checks. Here the results of Raft calls arrive as `proposed` probes, not as returns. */
+/** Lab 3's checks, adapted: Lab 4 reports Raft's results as `proposed` probes, not as returns. */
 const RAFT_CHECKS = Object.fromEntries(
   Object.entries(raftView.checks ?? {}).map(([subject, rules]) => [
     subject === 'return' ? 'proposed' : subject,

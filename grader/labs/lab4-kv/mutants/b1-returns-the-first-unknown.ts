@@ -18,7 +18,7 @@ class Mutant extends KvClerk {
     const reply = await super.askUntil(deadline, async () => {
       const one = await ask();
       isUnknown = one?.status === 'unknown';
-      // Any other status ends the loop.
+      // `askUntil` retries on `unknown`, so substitute a status that makes it stop.
       return isUnknown ? { ...(one as Reply), status: 'given-up' } : one;
     });
     return isUnknown ? undefined : reply;

@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends LogReplica {
-  /** Still undefined while LogReplica's constructor runs. */
+  /** Undefined while LogReplica's constructor runs, so the restore at startup is skipped. */
   readonly isStarted = true;
   protected override restore(snapshot: Snapshot): void {
     if (this.isStarted) super.restore(snapshot);

@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends ReadIndexServer {
-  // `super` keeps this out of `npm run fix`, whose programs have a clerk without sessions.
+  // Using `super` excludes this mutant from `npm run fix`, whose clerks have no sessions.
   protected override async readCopy(key: Key): Promise<ClientRequestReply> {
     return super.read(key);
   }

@@ -42,7 +42,7 @@ export default defineScenario({
     await askWhile(() => story.now() < until);
     const [only] = leaders;
     if (only && leaders.size === 1) {
-      // The partitions were too short for this Raft to elect a new leader.
+      // The partitions were too short for this Raft to elect a new leader, so add a longer one.
       story.nemesis.beginFault({ kind: 'halves', groups: [[only], story.otherServers(only)] });
       await askWhile(() => leaders.size === 1 && story.now() < until + 4000);
     }

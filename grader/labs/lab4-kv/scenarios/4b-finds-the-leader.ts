@@ -25,8 +25,8 @@ export default defineScenario({
 });
 
 /**
- * Has a clerk read from a deposed leader, which can only reply `unknown` once it finds out. The
- * clerk must then try a different server. Returns the new leader.
+ * Has a clerk read from a deposed leader, which replies `unknown` once it learns of the new term.
+ * The clerk must then try a different server. Returns the new leader.
  */
 async function readWhileDeposed(story: KvStory, old: NodeId): Promise<NodeId | undefined> {
   const others = story.otherServers(old);

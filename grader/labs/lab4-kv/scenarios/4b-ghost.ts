@@ -32,7 +32,7 @@ export default defineScenario({
       await standStill(story, servers);
       await story.makeLeader(leader);
     }
-    // A duplicate cas does harm only if the key holds the expected value again.
+    // Restore the value that the cas expects, or executing its duplicate would have no effect.
     await (operation.op === 'cas' ? story.put('c2', {}, first) : story.append('c2'));
     story.witness('late', copy.count > 0 && story.isLeader(leader));
     copy.release();

@@ -14,7 +14,7 @@ type Round = {
 };
 
 const MAX_ROUNDS = 8;
-/** Between rounds, calls continue without new faults, so that a slow program gets going. */
+/** The time between rounds. Calls continue without new faults, so a slow program can recover. */
 const REST: Millis = 3000;
 
 /** Returns a function that says whether clerks have received `enough` answers. */
@@ -28,8 +28,10 @@ export function watchAnswers(story: KvStory, enough = 30): () => boolean {
 
 /**
  * Repeats a round of faults and calls until `isDone`, so a slow program faces faults for longer.
- * `start` resolves when the round's calls have ended, and the returned `traffic` when all have.
- * If the setup varies, the last round ends in the middle of its faults on some seeds.
+ * `start` begins a round and must resolve when that round's calls have ended. The returned
+ * `traffic` resolves when the calls of all rounds have ended.
+ *
+ * If `story.variesSetup` is true, some seeds end the last round while its faults are still active.
  */
 export async function runRounds(
   story: KvStory,
@@ -74,7 +76,7 @@ export async function ensureSnapshot(
   await writeUntilSnapshot(story, lacking, () => story.put(client, { key: 'y' }));
 }
 
-/** Restarts a server that has a snapshot, for runs in which the random faults hit none. */
+/** Restarts a server that has a snapshot. Use it if the random faults didn't restart one. */
 export function restartFromSnapshot(story: KvStory): void {
   const server = story.serverIds.find((id) => snapshotIndexOnDisk(story, id) > 0);
   if (server) story.nemesis.crash(server, { for: 1 });

@@ -27,7 +27,10 @@ export async function runTraffic(story: KvStory, traffic: Traffic): Promise<void
 export async function runClerks(story: KvStory, traffic: Traffic): Promise<void> {
   const { clerks = 1, gap, until, within, keys = ['x'], sessionReads = 0 } = traffic;
   story.trafficEndsAt = Math.max(story.trafficEndsAt, until + 2 * gap);
-  /** Uses no random number if session reads are off, so that existing seeds give the same runs. */
+  /**
+   * Randomly turns a read into a session read. Consumes no random number if session reads are off,
+   * so that existing seeds give the same runs.
+   */
   const drawRead = (options: StoryCall): StoryCall =>
     sessionReads > 0 && story.dice.chance(sessionReads) ? { ...options, read: 'session' } : options;
   const work = async (client: string, clerk: number): Promise<void> => {

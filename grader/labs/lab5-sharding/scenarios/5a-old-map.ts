@@ -5,7 +5,8 @@ import { drawDuration, OVER_256, isNthSeed } from '#kit/wide';
 async function missHundreds(story: ShardStory): Promise<void> {
   for (let i = 0; i < OVER_256; i++) await story.move(0, i % 2 === 0 ? 'g3' : 'g4', 'k2');
   await story.leave(['g1'], 'k2');
-  // This fault suspends the 6-second limit, which isn't meant for reading so many configurations.
+  // Reading so many configurations may take longer than the 6-second progress limit. Start a
+  // harmless fault, because the limit doesn't apply during faults.
   story.nemesis.beginFault({ kind: 'slow-disk', node: 's1', factor: 2 });
   await story.join(['g1'], 'k1');
   // Give k1 as much time to read the configurations as k2 took to write them.

@@ -10,12 +10,13 @@ async function moveAgainAndAgain(story: ShardStory): Promise<void> {
     await story.move(0, i % 2 === 0 ? 'g2' : 'g1');
     if (i % 13 === 0) await story.append('c1');
   }
-  // This fault suspends the 6-second limit, which isn't meant for reading so many configurations.
+  // Reading so many configurations may take longer than the 6-second progress limit. Start a
+  // harmless fault, because the limit doesn't apply during faults.
   story.nemesis.beginFault({ kind: 'slow-disk', node: 's1', factor: 2 });
   for (let tries = 0; tries < 3; tries++) await story.get('c2');
 }
 
-/** Keep the values short, because a shard may hold at most 4 KB. */
+/** Writes `puts` and moves their shard. Use short values: a shard may hold at most 4 KB. */
 async function moveWithData(story: ShardStory, puts: readonly Operation[]): Promise<void> {
   for (const put of puts) await story.call('c1', put);
   await story.move(0, 'g2');

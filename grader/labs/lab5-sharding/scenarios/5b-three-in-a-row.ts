@@ -20,7 +20,8 @@ export default defineScenario({
     const start = groups.indexOf(story.map.newest.shards[0] ?? '');
     const moves = [1, 2, 3].map(async (i) => {
       await story.sleep(25 * (i - 1));
-      // Out of order, the third move would find the shard at its first owner and change nothing.
+      // Wait for the previous move's configuration. If the third move ran first, it would find the
+      // shard still at its first owner and change nothing.
       const isNext = (): boolean => story.map.newest.num >= first + i - 1;
       if (!isNext()) await story.until(isNext, 12_000);
       await story.move(0, groups[(start + i) % 3] ?? '', `k${i}`);

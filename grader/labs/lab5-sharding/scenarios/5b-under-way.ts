@@ -2,7 +2,10 @@ import { defineScenario, matchSteps, parseStep, parseStepReply, type ShardStory 
 import { OperationDice, parseClientRequest } from '#kit/lab4';
 import { seedNumber } from '#kit/wide';
 
-/** Appends alone give the clearest report, so only the later seeds mix all kinds of writes. */
+/**
+ * Returns a function that makes a write. The first seeds use only appends, which give the clearest
+ * report. Later seeds mix all kinds of writes.
+ */
 function createWriter(story: ShardStory) {
   const operations = new OperationDice(story, ['a'], 20);
   return async (client: string, clerk: number): Promise<unknown> => {
@@ -73,7 +76,8 @@ export default defineScenario({
       await writeDuringFreeze(story, 'g2', 'g1');
       await writeDuringFreeze(story, 'g1', 'g2');
     }
-    // However slow the program is, one read comes between an install and its delete.
+    // Drop the deletes, so that the last read falls between an install and its delete however slow
+    // the program is.
     await story.get('c3', { clerk: 2 });
     late.lift();
     story.nemesis.drop(matchSteps('DeleteShard'));

@@ -13,8 +13,8 @@ const LONGEST_OUTAGE: Millis = 340_000;
 
 const isLongest = (story: ShardStory): boolean => seedNumber(story) % SEEDS === 0;
 /**
- * Seed 1 takes down both a group and the directory without restarting k1. With some salts, no
- * random choice would cover that case.
+ * Whether to take down both a group and the directory without restarting k1. Seed 1 always does,
+ * because with some salts no seed would pick that case at random.
  */
 const isTotal = (story: ShardStory): boolean => seedNumber(story) % SEEDS === 1;
 

@@ -72,7 +72,10 @@ function stopAfterReplies(story: ShardStory, count: number, harm: FaultKind) {
 /** An action and its probability. */
 type RandomAction = readonly [number, () => Promise<unknown>];
 
-/** Picks random disruptions that c1's locks must survive, then calls by c2 that run into them. */
+/**
+ * Picks random actions: first disruptions that c1's locks must survive, and then calls by c2 on the
+ * locked keys.
+ */
 function pickActions(story: ShardStory, keys: readonly string[]): (() => Promise<unknown>)[] {
   const { dice, nemesis } = story;
   const forBoth = (act: (story: ShardStory, key: string) => Promise<void>) => async () => {

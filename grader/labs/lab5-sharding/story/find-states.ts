@@ -65,7 +65,7 @@ const isAtDirectory = (event: TraceEvent): boolean =>
   ('from' in event && isDirectory(event.from)) ||
   ('to' in event && isDirectory(event.to));
 
-/** Matches routine directory events: not write requests, or replies that carry a value. */
+/** Matches routine directory events, which excludes writes and replies that carry a value. */
 function isDirectoryRoutine({ event, request }: LinkedEvent): boolean {
   if (event.type !== 'send' && event.type !== 'deliver')
     return (event.type === 'probe' || 'cells' in event) && isDirectory(event.node);

@@ -31,11 +31,14 @@ export const varyLastMove = (story: ShardStory): boolean =>
 
 type LateStep = { readonly shard: Shard; readonly copy: Intervention };
 const lateSteps = new WeakMap<ShardStory, Map<string, LateStep>>();
-/** How many copies are delivered: the latest for one shard, and a random sample of all. */
+/** How many duplicates to deliver: the last few for one shard, plus a few picked at random. */
 const LATEST_STEPS = 6;
 const RANDOM_STEPS = 3;
 
-/** On some seeds, holds copies of the requests whose duplicates the scenario's step must ignore. */
+/**
+ * On some seeds, holds duplicates of requests for the final check to deliver. Only includes the
+ * kinds of duplicates that a program must handle at the scenario's step.
+ */
 export function keepLateDuplicates(story: ShardStory, scenario: Scenario): void {
   // Randomized scenarios hold their own copies, and a message can be intercepted only once.
   if (!hasFinalCheck(scenario) || scenario.shape === 'swarm') return;

@@ -58,7 +58,7 @@ class TermReplica implements Replica {
     const outcome = deferred<Submitted>();
     const waiter: Waiter = { term: place.term, tell: outcome.resolve };
     this.#waiting.set(place.index, waiter);
-    // A deposed leader still gets its answer if the next leader commits the entry soon.
+    // Keep waiting even if we lose leadership: the next leader may still commit the entry.
     const timeOver = this.#env.sleep(PATIENCE).then((): Submitted => ({ status: 'unknown' }));
     const submitted = await Promise.race([outcome.promise, timeOver]);
     if (this.#waiting.get(place.index) === waiter) this.#waiting.delete(place.index);

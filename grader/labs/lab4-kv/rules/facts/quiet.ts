@@ -26,7 +26,10 @@ export class ClusterQuiet extends QuietPeriodTracker {
     this.#facts = facts;
   }
 
-  /** This lab's time limits assume that no server is isolated. */
+  /**
+   * When the fault-free period began. Undefined while a server is isolated, because this lab's time
+   * limits assume that every server is reachable.
+   */
   override get since(): Millis | undefined {
     return this.#facts.servers.some((id) => this.minority.has(id)) ? undefined : super.since;
   }
@@ -41,7 +44,7 @@ export class ClusterQuiet extends QuietPeriodTracker {
     if (event.type === 'send') this.#observeTerm(event);
   }
 
-  /** After a fault, the leader may have stepped down even if there is no newer term. */
+  /** Forgets the leader after a fault, since it may have stepped down even without a new term. */
   protected override disturb(at: Millis): void {
     super.disturb(at);
     this.#leader = undefined;

@@ -54,7 +54,10 @@ function watch({ report }: Context): RunWatcher {
   };
 }
 
-/** Cites a session-expired reply during a call: retrying in a new session can repeat the write. */
+/**
+ * Cites a session-expired reply during a call. It is a likely cause, because a clerk that retries
+ * in a new session can execute its write twice.
+ */
 const proveExpiry =
   (expiries: readonly ReplyEvent[]) =>
   (call: StoreCall): Evidence[] => {

@@ -18,9 +18,9 @@ class CallOrder {
   }
 
   /**
-   * Whether the order is consistent with a call that has just returned, appending the call if
-   * needed. It can always go last, because no call has started since it ended. It may already be in
-   * the order, if another call saw its write.
+   * Whether this order is consistent with a call that has just returned. The call may already be in
+   * the order, if another call saw its write. If not, it is appended, which respects real-time
+   * order because no call has started since it returned.
    */
   explains(call: StoreCall): boolean {
     if (!this.#found.has(call) && call.answer === this.#value) this.#append(call);

@@ -100,8 +100,8 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   /**
-   * A follower may forward a request. If the network duplicates that message, the leader may
-   * execute one copy and reject the other, and the follower isn't at fault for relaying the
+   * Records the requests that followers forward, and counts their duplicates. The leader may
+   * execute one copy and reject the other, and the follower isn't at fault for relaying that
    * rejection.
    */
   observeForwarding(event: TraceEvent): void {
@@ -184,7 +184,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     return forward && cite(forward, `forwards ${name} to ${forward.to}`);
   }
 
-  /** Reads are exempt, because executing a rejected read is harmless. */
+  /** Checks that a rejected write wasn't executed. Executing a rejected read is harmless. */
   #checkRefusal(operation: Operation, record: RequestRecord): void {
     const { pending, refusals, entry } = record;
     if (refusals.length === 0 || !entry || pending > 0 || operation.op === 'get') return;

@@ -1,4 +1,7 @@
-/** Checks `peek` against reads. A `peek` that is wrong on every server passes `replicas-agree`. */
+/**
+ * Checks that `peek` agrees with what clients read. `replicas-agree` alone would miss a `peek` that
+ * returns the same wrong value on every server.
+ */
 import type { Millis, NodeId } from '#harness';
 import type { Index } from '#lab3';
 import type { Key } from '../../../../../labs/lab4-kv/types.ts';

@@ -17,7 +17,7 @@ import {
 } from '../../../../kit/monitor.ts';
 import { isKvMessage, isRaftMessage } from '../../story/wire.ts';
 
-/** Format checks, and rules that rely on how Lab 3's scenarios are set up. */
+/** The Lab 3 rules to skip: format checks, and rules that rely on Lab 3's scenario setup. */
 const NOT_WATCHED: ReadonlySet<string> = new Set([
   'wire-format',
   'no-throw',
@@ -32,7 +32,7 @@ export const raftRuleTexts: readonly Rule[] = safetyRules(raftCoreRules)
   .filter(({ id, from }) => !NOT_WATCHED.has(id) && from < 'E')
   .map((rule) => ({ ...rule, id: PREFIX + rule.id, from: 'A2', lab: 'lab3' }));
 
-/** The probe that each result of `toCall` stands for. Proofs must cite the original. */
+/** Maps each event that `toCall` creates to its original probe, which proofs must cite. */
 const originals = new WeakMap<object, TraceEvent>();
 
 function citeOriginal(row: Evidence): Evidence {

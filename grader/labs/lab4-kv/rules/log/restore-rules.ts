@@ -30,7 +30,10 @@ export const restoreRules = {
 type LoggedWrite = {
   readonly index: Index;
   readonly operation: Operation;
-  /** Whether it's the entry's only write to this key. If not, the program chooses their order. */
+  /**
+   * Whether this is the only write to its key in the log entry. If an entry has several, the
+   * program may execute them in any order.
+   */
   readonly isAlone: boolean;
   /** The key's value after the write, known once a server has replied with the previous value. */
   confirmed?: { readonly value: Value; readonly event: ReplyEvent['event'] };

@@ -28,7 +28,10 @@ export const clerkRules = {
 
 /** Allows for clock drift and for timers that fire slightly late. */
 const tolerance = (within: Millis): Millis => 10 + within * 0.02;
-/** Time doesn't count while a client is blocked, so its deadline may need to be checked again. */
+/**
+ * The minimum delay before a call's deadline is checked again. One check isn't always enough,
+ * because time doesn't count while the client is blocked.
+ */
 const RECHECK_INTERVAL: Millis = 50;
 
 class ClerkRules extends RulesWithFacts<Context, RunFacts> {

@@ -23,11 +23,14 @@ export type FindOwners = (
   key: Key,
 ) => { readonly servers: readonly NodeId[]; readonly since: Millis } | undefined;
 
-/** An expired session explains one `unknown`. A late duplicate or a slow reply may explain two. */
+/**
+ * This many consecutive `unknown` outcomes mean that a clerk is stuck. A correct clerk can get one
+ * from an expired session, and a second from a late duplicate or a slow reply.
+ */
 export const MAX_UNKNOWN_CALLS = 3;
 const MAX_CALL_TIME: Millis = 6000;
 const MAX_REPLY_TIME: Millis = 2000;
-/** One failure per server could be due to a change of leader. */
+/** Each server must fail this often, because one failure could be due to a change of leader. */
 const MIN_FAILURES_PER_SERVER = 2;
 
 /** An `ask` or a `call`. Both take a target (a server or a clerk) and then an operation. */
@@ -142,16 +145,22 @@ class RecoveryRules implements Monitor {
 
   // ---- clerk-recovers ----
 
-  /** No time limit applies while a server is isolated, since a clerk may spend seconds on it. */
+  /**
+   * Returns when the faults ended for a key's servers. Returns undefined, which suspends the time
+   * limit, while a server is isolated: a clerk may spend seconds waiting for that server.
+   */
   #findCalmSince(key: Key): Millis | undefined {
     return this.#isolations > 0 ? undefined : this.#findOwners(key)?.since;
   }
 
-  /** Covers the clients that `calls-succeed` exempts, because one of their sessions has expired. */
+  /**
+   * Requires a call to return within `limit` after one of its client's sessions has expired.
+   * `calls-succeed` doesn't check such clients.
+   */
   #expectReturn(call: Attempt, expiry: EventOf<'deliver'>, limit: Millis): void {
     const { invoked, operation } = call;
     const { node } = invoked;
-    // A newer expiry has set its own limit.
+    // Stop if the call has ended, or if a newer expiry has scheduled its own check.
     if (!this.#pending.has(invoked.call) || this.#expiries.get(node) !== expiry) return;
     const now = this.#context.now();
     const remaining = Math.max(invoked.at, this.#findCalmSince(operation.key) ?? now) + limit - now;
@@ -170,7 +179,8 @@ class RecoveryRules implements Monitor {
 
   #checkCall(call: EndedAttempt): void {
     const { invoked, operation, status, target } = call;
-    // Other clerks' calls could evict each new session.
+    // A failure doesn't count while other calls are pending, because their clerks could keep
+    // evicting this clerk's session.
     if (status === 'ok' || timeLimitOf(call) < MAX_CALL_TIME || this.#pending.size > 0) {
       this.#failedCalls = [];
       return;

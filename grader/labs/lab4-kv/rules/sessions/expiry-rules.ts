@@ -8,7 +8,10 @@ import { identifyOperation, type StoreCall } from '../facts/store-calls.ts';
 
 const RULES = ['opens-new-session'] as const;
 
-/** A clerk may ignore the reply to an attempt that it has abandoned, but not repeatedly. */
+/**
+ * How many session-expired replies a clerk may ignore. A few are allowed, because they may answer
+ * attempts that the clerk has already abandoned.
+ */
 const MAX_IGNORED_REPLIES = 2;
 
 export const expiryRules = {

@@ -1,4 +1,7 @@
-/** Checks that servers evict old sessions, which are too small to trigger `snapshot-is-small`. */
+/**
+ * Checks that servers evict old sessions. `snapshot-is-small` can miss a server that keeps them
+ * all, because each session takes so little space.
+ */
 import type { Index } from '#lab3';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import { cite } from '../../../../kit/values.ts';
@@ -26,7 +29,7 @@ export const oldSessionsRule = {
 /** Twice the number that a server is required to keep. */
 const MAX_KEPT_SESSIONS = 40;
 
-/** The first and last entries executed in a session. It must have been kept in between. */
+/** The first and last entries executed in a session, between which it can't have been evicted. */
 type Span = { readonly from: Index; readonly to: Index; readonly proof: Evidence };
 
 class OldSessionsRule extends Rules<Context> {

@@ -133,7 +133,10 @@ class NumberRules extends Rules<Context> {
     this.report('one-number-per-call', now.client, text, [describe(before), describe(now)]);
   }
 
-  /** Reads are exempt: they have no side effects, so a server may execute them again. */
+  /**
+   * Checks that all `ok` replies to one write agree. Reads are exempt: they have no side
+   * effects, so a server may execute them again.
+   */
   checkReply(event: ReplyEvent): void {
     const { request, reply } = event;
     const { session, operation, server } = request;

@@ -31,7 +31,7 @@ function sharesOf(shards: Config['shards'], groups: readonly GroupId[]): Map<Gro
   return new Map(largestFirst.map((group, rank) => [group, rank < left ? share + 1 : share]));
 }
 
-/** Received data is frozen, so this returns a new object, or `config` if nothing changes. */
+/** Returns a new object, since `config` is frozen, or `config` itself if nothing changes. */
 export const nextConfig: NextConfig = (config, change) => {
   const next = { ...config, num: config.num + 1 };
   if ('move' in change) {

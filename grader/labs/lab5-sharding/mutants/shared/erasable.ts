@@ -11,7 +11,7 @@ function eraseShards(group: ShardGroup): void {
 }
 
 export function start(...[env, config]: Parameters<Start>): object {
-  // The directory's state is out of reach, so erase its disk. It must then be restarted.
+  // We can't access the directory's memory, so erase its disk. This takes effect after a restart.
   if (config.role === 'directory') {
     const { disk } = env as unknown as GroupEnv;
     const edge = { lastIncludedIndex: 1e6, lastIncludedTerm: 1 };

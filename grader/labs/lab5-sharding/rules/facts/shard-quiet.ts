@@ -14,7 +14,10 @@ export class ShardQuiet extends QuietPeriodTracker {
   readonly #stopped = new Map<NodeId, Millis>();
   readonly #asked = new Map<NodeId, Millis>();
 
-  /** Calls can't succeed until a map exists. Changes can, so they use `needsMap: false`. */
+  /**
+   * With `needsMap`, the fault-free period starts only once a shard map exists. Client calls need a
+   * map to succeed, but configuration changes don't.
+   */
   constructor(facts: RunFacts, { needsMap = true } = {}) {
     super(() => this.#isComplete() && this.#hasMajorities() && this.#areMovesFinished());
     this.#facts = facts;
@@ -55,7 +58,10 @@ export class ShardQuiet extends QuietPeriodTracker {
     });
   }
 
-  /** Whether, for each stopped controller, a running one has since had a reason to take over. */
+  /**
+   * Whether a running controller is responsible for any unfinished migrations. That holds if it has
+   * started or received a change since each stopped controller went down.
+   */
   #areMovesFinished(): boolean {
     const controllers = [...this.#facts.roles].flatMap(([id, { role }]) =>
       role === 'controller' ? [id] : [],

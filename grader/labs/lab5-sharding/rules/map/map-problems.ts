@@ -75,7 +75,8 @@ export function findConfigProblem(before: Config, after: Config): MapProblem | u
   const groups = Object.keys(after.groups);
   if (!isDeepEqual(Object.keys(before.groups).toSorted(), groups.toSorted()))
     return findBalanceProblem(before.shards, after.shards, groups);
-  // A move that touches other shards is a different change, not just an inefficient one.
+  // A `move` that also reassigns other shards isn't just inefficient: it makes a change that nobody
+  // requested. Report it as `only-the-change`.
   const excess = findExcessMoves(before.shards, after.shards, 1);
   return (
     findOwnerProblem(after.shards, groups) ?? (excess && { ...excess, rule: 'only-the-change' })

@@ -9,7 +9,7 @@ import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
 
 const RULES = ['steps-after-commit'] as const;
 
-/** Programs choose their own log format, so this only checks that the group applied some entry. */
+/** Only checks that the group applied some entry, since programs choose their own log format. */
 export const commitRules = {
   rules: RULES,
   watch({ report }: RuleContext<typeof RULES>, facts: RunFacts): RunWatcher {

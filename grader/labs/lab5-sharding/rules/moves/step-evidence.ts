@@ -7,7 +7,7 @@ import { cite, formatMs } from '../../../../kit/values.ts';
 import { formatStep } from '../../story/labels.ts';
 import { parseStep, parseStepReply, type StepRequest } from '../../story/wire.ts';
 
-/** Any more steps would crowd out the calls that show the violation. */
+/** How many recent steps a proof cites. More would crowd out the calls that show the violation. */
 const MAX_STEPS = 3;
 
 type Arrival = { readonly step: StepRequest; readonly evidence: Evidence };
@@ -25,7 +25,7 @@ export class StepEvidence {
   readonly #shards = new Map<number, Shard>();
   /** If the current event is a call's return, the shard of that call's key. */
   #shard: Shard | undefined;
-  /** For a request without a clerk, only suspect steps are cited. */
+  /** Whether the call went through a clerk. If not, the proof cites only suspicious steps. */
   #isClerkCall = false;
 
   observe(event: TraceEvent): void {
@@ -89,7 +89,7 @@ export class StepEvidence {
     );
     const isDuplicate = (arrival: Arrival): boolean =>
       this.#arrivals.find(({ step }) => step.call === arrival.step.call) !== arrival;
-    // A duplicate install can replace data, so other steps must not crowd out the newest one.
+    // Always cite the newest duplicate install, because it may have overwritten the shard's data.
     const install = all
       .filter((one) => one.step.method === 'InstallShard' && isDuplicate(one))
       .toSorted((a, b) => a.step.args.num - b.step.args.num)

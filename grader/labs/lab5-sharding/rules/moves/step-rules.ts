@@ -65,7 +65,7 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
     if (!move) return `Configuration ${num} does not move shard ${shard}.`;
     const group = method === 'InstallShard' ? move.to : move.from;
     if (this.facts.groupOf(to) === group) return undefined;
-    // In a shrunk run, the right server may not be running.
+    // A shrunk run may never start the recipient, so also look for it in the configuration.
     const { groups } = map.configs[method === 'InstallShard' ? num : num - 1] ?? {};
     if (!this.facts.roles.has(to) && findOwn(groups, group ?? '')?.includes(to)) return undefined;
     return `Configuration ${num} moves shard ${shard} from ${move.from ?? 'nobody'} to ${move.to}.`;
@@ -77,7 +77,10 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
       this.#lateFreezes.add(delivery);
   }
 
-  /** Later installs for the same configuration change nothing, so only the first one matters. */
+  /**
+   * Checks that a shard with a previous owner isn't installed empty. Only the first install for
+   * each configuration is checked, because later ones have no effect.
+   */
   #checkContents(step: SentStep): void {
     const { args, from } = step;
     const { shard, num, state } = args;

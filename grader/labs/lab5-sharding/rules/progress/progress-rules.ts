@@ -55,7 +55,10 @@ export const progressRules = {
 };
 
 const MAX_TIME: Millis = 6000;
-/** Generous enough for every request to time out at an isolated server before it succeeds. */
+/**
+ * The time limit when only a bare majority is connected. It leaves time for every request to time
+ * out at an isolated server first.
+ */
 const MAX_MAJORITY_TIME: Millis = 30_000;
 /** Allows a clerk to poll the directory every 50 ms, plus retries of lost requests. */
 const MAX_READS_PER_SECOND = 30;
@@ -153,7 +156,8 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       const called = cite(event, `starts ${asked}`);
       const move = this.#findOpenMove(shards);
       const stuck = move && this.stalls.describeMove(move);
-      // Blame the stalled migration, not the client. Before step B3, only the report below applies.
+      // Blame the stalled migration instead of the client. `shards-arrive` is off before step B3,
+      // so the slow call is reported below as well.
       if (stuck && rule !== 'changes-succeed')
         this.#reportStall('shards-arrive', {
           ...stuck,

@@ -33,13 +33,17 @@ class RecoveryRules extends RulesWithFacts<Context, RunFacts> {
   readonly #installs = new Map<Shard, Install>();
   #hasTransactions = false;
 
-  /** Skips messages: they matter only for pending calls, which `calls-succeed` covers. */
+  /**
+   * Passes calls, returns and crashes to Lab 4's monitor. It doesn't get messages, because it uses
+   * them only to detect stuck calls, which Lab 5's `calls-succeed` already does.
+   */
   observe(event: TraceEvent): void {
     this.#quiet.observe(event);
     if (event.type === 'return' || event.type === 'crash') this.#monitor.observe(event);
     if (event.type !== 'invoke') return;
     this.#hasTransactions ||= event.method === 'transact';
-    // A single request can't get past a lock, and a clerk can't work without a map.
+    // Skip attempts that may fail in a correct program: a request without a clerk can be blocked by
+    // a transaction's lock, and a clerk can't route a call until a map exists.
     if (event.method === 'ask' ? this.#hasTransactions : this.facts.map.newest.num === 0) return;
     if (event.method !== 'transact') return this.#monitor.observe(event);
     const [clerk = 0, operations, options = {}] = event.args;
@@ -61,7 +65,8 @@ class RecoveryRules extends RulesWithFacts<Context, RunFacts> {
     const install = this.#installs.get(shardOf(key));
     const role = install && roles.get(install.step.to);
     if (!install || role?.role !== 'server' || since === undefined) return undefined;
-    // Step B1's scripted install counts even without a reply, unless a fault could have lost it.
+    // In step B1, the scenario sends the install itself. Assume that it took effect even without a
+    // reply, unless a fault could have lost it.
     if (!install.isConfirmed && (since > install.at || role.servers.length > 1)) return undefined;
     const move = map.lastMoveOf(shardOf(key));
     if (move && (move.num !== install.step.args.num || move.to !== role.group)) return undefined;

@@ -30,7 +30,7 @@ export class Stalls {
     this.#lastSteps.set(`${step.method} ${step.args.shard} ${step.args.num}`, step);
   }
 
-  /** The node to blame is the last one that worked on the migration. */
+  /** Describes a stalled migration, and blames the last node that worked on it. */
   describeMove(move: ShardMove): Stall {
     const { shard, num, from, to } = move;
     const { map, writers } = this.#facts;

@@ -1,4 +1,7 @@
-/** Checks which sessions a shard evicts. `keeps-sessions` only covers its first 20 clients. */
+/**
+ * Checks that a shard doesn't evict recent sessions. `keeps-sessions` applies only until the shard
+ * has had more than 20 clients.
+ */
 import type { EventOf, Millis, RpcMessage } from '#harness';
 import { formatOperation, parseClientRequest } from '#kit/lab4';
 import type { Operation } from '#lab4';
@@ -60,7 +63,10 @@ class EvictionRule extends RulesWithFacts<Context, RunFacts> {
     if (status === 'session-expired') this.#checkEviction(use, event);
   }
 
-  /** Counts from the registration, so a shard may evict by age or by least recent use. */
+  /**
+   * Checks that enough other sessions were used before this one expired. Counts from the session's
+   * registration instead of its last use, so that both FIFO and LRU eviction pass.
+   */
   #checkEviction({ shard, clientId, operation }: SessionUse, event: EventOf<'send'>): void {
     const uses = [...this.#uses.values()].filter((one) => one.shard === shard);
     const registered = uses.find((one) => one.clientId === clientId && !one.operation)?.received;

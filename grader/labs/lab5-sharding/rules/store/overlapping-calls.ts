@@ -11,7 +11,10 @@ type SentCall = {
   readonly event: EventOf<'send'>;
 };
 
-/** A clerk may still send one or two requests for a call that has ended. */
+/**
+ * How many retries of a superseded call count as an overlap. A correct clerk may still send one or
+ * two requests for a call that has ended.
+ */
 const MIN_REPEATS = 3;
 /** An overlap older than this is unlikely to be the cause of a current stall. */
 const MAX_AGE: Millis = 3000;

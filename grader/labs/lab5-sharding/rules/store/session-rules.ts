@@ -49,7 +49,10 @@ class SessionRule extends RulesWithFacts<Context, RunFacts> {
     this.#opened.set(shard, (this.#opened.get(shard) ?? 0) + 1);
   }
 
-  /** Duplicates of a single registration may get the same ID, or different ones. */
+  /**
+   * Checks that no other registration with this shard got the same client ID. Duplicates of a
+   * single registration may get the same ID or different ones.
+   */
   #checkName(event: EventOf<'send'>, call: number, shard: Shard, name: string): void {
     const { node, to } = event;
     const id = `${shard} ${name}`;

@@ -21,9 +21,9 @@ export const decisionMonitor: MonitorFactory = {
 };
 
 /**
- * Adds a likely cause to another monitor's reports. The decision rules are off before step D2,
- * which is the first to need the directory. But if a program records a decision there and then
- * contradicts it, that explains later violations.
+ * Adds a likely cause to another monitor's reports: a message that contradicted a decision in the
+ * directory. This helps before step D2, when the decision rules are still off because programs
+ * don't have to record their decisions yet.
  */
 export const explainByDecisions = (other: MonitorFactory): MonitorFactory => ({
   rules: other.rules,
@@ -69,8 +69,9 @@ class DecisionMonitor extends Rules<RuleContext<typeof RULES>> implements Monito
   }
 
   /**
-   * A client that gives up may send an abort without recording a decision, since it will never
-   * commit. An abort is therefore wrong only if the directory says `commit`.
+   * Checks a decision sent to a group against the directory. An abort is wrong only if the
+   * directory says `commit`: a client that gives up will never commit, so it may send an abort
+   * without recording it.
    */
   #checkMessage(event: EventOf<'send'>): void {
     const { node, to, message } = event;

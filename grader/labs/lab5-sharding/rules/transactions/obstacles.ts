@@ -21,8 +21,8 @@ function parseLockMessage(message: Plain): LockMessage | undefined {
 }
 
 /**
- * Tracks the locks and aborts that each client's transactions run into. Reports cite them, because
- * two buggy clerks can break a rule in the same way and differ only in which of these they ignore.
+ * Tracks the locks and aborts that each client's transactions run into. Reports cite them to tell
+ * bugs apart, because ignoring a lock and ignoring an abort can cause the same violation.
  */
 export class Obstacles {
   /** The latest prepare reply for each client and server, if it was `locked`. */

@@ -1,6 +1,6 @@
 /**
- * As eager and chatty as the contract permits. Clerks and controllers poll the directory, every
- * controller takes every step, and a server also refuses a request as soon as it arrives.
+ * A store that is as eager and chatty as the contract permits. Clerks and controllers poll the
+ * directory, all controllers run every migration, and servers reply `wrong-group` on arrival.
  */
 import type { NodeId } from '#harness';
 import type { ClientRequestArgs } from '#lab4';
@@ -31,7 +31,7 @@ class CarefulController extends ShardController {
   }
 }
 
-/** Runs next to each controller, and carries out every configuration that it finds. */
+/** Runs alongside each controller, and migrates the shards of every configuration it finds. */
 class MapWatcher extends ShardController {
   protected override async recover(): Promise<void> {
     for (; ; await this.env.sleep(100)) await super.recover();
@@ -45,7 +45,7 @@ class EagerGroup extends ShardGroup {
     return super.onClientRequest(request);
   }
 
-  /** Unique within a shard, though a different shard may use the same ID. */
+  /** Returns a client ID that is unique within its shard, but not across shards. */
   protected override nameClient(index: number, num: number): string {
     return `${num}.${index}`;
   }
