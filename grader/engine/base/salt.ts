@@ -20,7 +20,7 @@ export function deriveSeedKey(salt: string, scenario: string, number: number): s
   const secret = secrets.get(salt) ?? scrypt(salt, 'partial-failure/seeds', SCRYPT_COST);
   secrets.set(salt, secret);
   const hash = hmac(sha256, secret, utf8ToBytes(createSeed(scenario, number)));
-  // The letter keeps PowerShell from reading the key as a number.
+  // The `k` prefix keeps PowerShell from reading the key as a number.
   return `k${bytesToHex(hash.subarray(0, KEY_BYTES))}`;
 }
 

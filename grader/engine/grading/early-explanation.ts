@@ -85,7 +85,10 @@ export class EarlyExplanation {
     return { type: 'explained', grade: this.#toGrade(this.addTo(rows)) };
   };
 
-  /** A challenge, or a step after a `todo`, may fail only because the student isn't there yet. */
+  /**
+   * Whether the scenario may be failing only because the student hasn't written its code yet: it's
+   * in an optional challenge, or an earlier scenario stopped at a `todo`.
+   */
   #mayBeUnwritten(row: GradedScenario, rows: readonly GradedScenario[]): boolean {
     const { target } = this.#context;
     const part = target.lab.parts.find(({ id }) => id === row.part);

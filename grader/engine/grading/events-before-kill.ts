@@ -11,7 +11,7 @@ const HANG_CPU_MS = 1000;
 
 type Runner = Pick<TaskRunner, 'run'>;
 
-/** Runs a task into its hang again, and returns what it printed, if it got that far. */
+/** Reruns a task that hung, and returns its debug output if it hangs at the same point again. */
 async function collectPrints(
   task: RunTask | ReplayTask,
   { kind, at }: ExceededLimit,
@@ -23,7 +23,7 @@ async function collectPrints(
   return rerun.kind === 'hung' && rerun.exceeded.at === at ? rerun.prints : undefined;
 }
 
-/** Recovers the prints of a saved failure whose replay hangs. */
+/** Recovers the program's debug output when the replay of a saved failure hangs. */
 export async function addPrintsBeforeKill(
   row: GradedScenario,
   task: ReplayTask,

@@ -1,7 +1,7 @@
 /**
  * Computes a student's progress in a lab and their next step, for the CLI, the site and the editor.
- * Two kinds of parts are optional: challenges, and independent parts, which the student picks from.
- * A *row* is one scenario's result. `claims` are faults that a program must declare it survives.
+ * Not every part is required: challenges are optional, and in a lab with independent parts, the
+ * student chooses which ones to do.
  */
 import type { UnclaimedFaults } from '../../kit/claims.ts';
 import type { Part, Step } from '../../kit/manifest.ts';
@@ -17,7 +17,10 @@ export type { GradingHistory };
 
 export type StepStatus = Step & {
   readonly part: Part;
-  /** Covers all grading runs. `outdated`: passed with old code. `broken`: passed, then failed. */
+  /**
+   * The step's state across all grading runs. It's `outdated` if it passed only with older code,
+   * and `broken` if it once passed but has failed since.
+   */
   readonly state: 'complete' | 'outdated' | 'broken' | 'incomplete';
   /** The step's result in the last grading run, if that included the step. */
   readonly lastResult: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;

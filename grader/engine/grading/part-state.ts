@@ -1,4 +1,4 @@
-/** Predicates for a program's progress on a scenario (whose result is a *row*) or a lab part. */
+/** Predicates that describe a program's progress on a scenario or on a part of a lab. */
 import type { PartScore, GradedScenario } from './score.ts';
 
 export const isPassed = ({ verdict }: GradedScenario): boolean => verdict === 'pass';

@@ -15,7 +15,7 @@ export type GradingHistory = {
   readonly lab: Pick<Lab, 'folder' | 'parts' | 'ungradedSteps'>;
   /** The rows of the last grading run. Without a `record`, they alone decide what is complete. */
   readonly rows?: readonly RowState[] | undefined;
-  /** The assignment steps that were ever complete. Here, `broken` marks one that has regressed. */
+  /** The steps that were complete at some point. A step that has since regressed is `broken`. */
   readonly record?: ReadonlyMap<string, 'complete' | 'broken'> | undefined;
   /** The steps in `record` that the current code hasn't passed. */
   readonly outdatedSteps?: readonly string[] | undefined;
@@ -31,7 +31,10 @@ export const hasIndependentParts = ({ parts }: Pick<Lab, 'parts'>): boolean =>
 /** A step's ID starts with the letter of its part: step `B2` is in part `B`. */
 export const findPartId = ({ steps: [step = ''] }: RowState): string => step.charAt(0);
 
-/** The verdict is `not-started` if the run hit a `todo`, and `broken` if it couldn't be judged. */
+/**
+ * Whether a verdict shows that the student has written some code. All verdicts do, except
+ * `not-started` (the run hit a `todo`) and `broken` (the run couldn't be judged).
+ */
 const provesWorkStarted = (verdict = 'not-started'): boolean =>
   verdict !== 'not-started' && verdict !== 'broken';
 

@@ -18,7 +18,7 @@ export function addReplayCommand(
   const flags = [
     ...(seed === 1 ? [] : [`--seed ${seed}`]),
     ...(salt ? [HIDDEN_SALT] : []),
-    ...(seedKey ? ['--seed-key …'] : []), // This key may be the salt of an old report.
+    ...(seedKey ? ['--seed-key …'] : []), // Hidden, as it may be an old report's secret salt.
     ...programFlags,
   ];
   const replay = `npm run replay ${row.id}${flags.length > 0 ? ` -- ${flags.join(' ')}` : ''}`;

@@ -78,7 +78,10 @@ export class ScenarioRun {
     return [...this.#starts.keys()];
   }
 
-  /** A lower bound on the finished seeds, without spares, given a running batch's count. */
+  /**
+   * Returns a lower bound on the number of finished seeds, not counting spare seeds.
+   * @param doneInBatch how many seeds a batch that is still running has finished
+   */
   countProgress(doneInBatch: number): number {
     this.#progress = Math.max(this.#progress, (this.#merged?.ran ?? 0) + doneInBatch);
     return Math.min(this.#progress, this.#task.minSeeds ?? Infinity);

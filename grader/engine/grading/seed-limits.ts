@@ -3,12 +3,18 @@ import type { RunTask } from '../host/protocol.ts';
 /** How long the grader keeps trying seeds while a witness (coverage condition) is missing. */
 export type SeedLimits = Required<Pick<RunTask, 'eventBudget'>> & { readonly maxSeeds: number };
 
-/** Bounds the time spent on a program that stalls. Unlike a time limit, it's deterministic. */
+/**
+ * The event budget for extra seeds, which bounds the time spent on a program that stalls. Unlike a
+ * time limit, it's deterministic.
+ */
 const MAX_SPARE_EVENTS = 100_000;
-/** This many seeds may run however long they are. */
+/** At least this many seeds may run before the event budget applies. */
 const MIN_UNBUDGETED_SEEDS = 20;
 
-/** Requesting fewer seeds doesn't lower the limits, so a quick run meets the same conditions. */
+/**
+ * Returns a scenario's seed limits. Requesting fewer seeds than the default doesn't lower them, so
+ * a quick grading run has the same chance to meet each coverage condition.
+ */
 export function findSeedLimits(defaultCount: number, requested = defaultCount): SeedLimits {
   const doubled = 2 * Math.max(requested, defaultCount);
   return {

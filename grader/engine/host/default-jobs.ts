@@ -52,8 +52,8 @@ export function readMachine(): Machine {
 }
 
 /**
- * Returns the default for `--jobs`. Exceeding a container's memory kills the grader, so there,
- * every host must have room to reach its limit.
+ * Returns the default for `--jobs`. In a container, it leaves enough memory for every host to reach
+ * its limit, because exceeding the container's memory would kill the grader.
  * @param hostMib how much of the free memory to allow for each host
  */
 export function countDefaultJobs(

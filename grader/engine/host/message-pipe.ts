@@ -9,7 +9,7 @@ import type { HostMessage } from './protocol.ts';
  */
 export const MESSAGE_PIPE = 5;
 
-/** Far larger than any result that a person would read. */
+/** The size limit for one message, far above that of any result that a person would read. */
 const MAX_MESSAGE_BYTES = 1 << 25;
 
 const NEWLINE = 10;

@@ -2,7 +2,10 @@
 export type PackedSuite = {
   readonly name: string;
   readonly lab: string;
-  /** Set if the lab is graded with this suite by default. `progress` needs only this. */
+  /**
+   * A summary of the suite, which is all that the `progress` command needs. Set only if this is the
+   * lab's default suite.
+   */
   readonly outline?: {
     readonly parts: readonly { readonly scenarios: string[]; readonly points: number }[];
     readonly ungradedSteps: readonly string[];

@@ -33,7 +33,10 @@ export const findWorkspace = (root) =>
     ? (findOwnWorkspace(root) ?? findEnclosingWorkspace(process.cwd()) ?? process.cwd())
     : root;
 
-/** If `root` is run inside a workspace with its own course, returns that course's start script. */
+/**
+ * If the course in `root` is run from a workspace that has a different copy of the course, returns
+ * that copy's start script.
+ */
 export function findOtherLauncher(root) {
   const workspace = findWorkspace(root);
   const launcher = path.join(workspace, LAUNCHER_FILE);

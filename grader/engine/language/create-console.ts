@@ -27,7 +27,7 @@ export function createConsole(print: (text: string) => void): object {
   const ignore = (): void => {};
   const logFirst = (value: unknown): void => log(value);
   const group = (...label: unknown[]): void => (label.length > 0 ? log(...label) : undefined);
-  // Every print is shown with its virtual time, so a timer only has to mark the moments.
+  // Timers only log a line and measure nothing, since all output is shown with its virtual time.
   const logTimer =
     (state: string) =>
     (label: unknown = 'default', ...values: unknown[]): void =>

@@ -51,7 +51,10 @@ class Comparison {
     return readInternalState(a).every((item, i) => this.isEqual(item, stateOfB[i]));
   }
 
-  /** Object keys can be deeply equal without being identical, so they need a linear search. */
+  /**
+   * Compares two maps. Keys that are objects can be deeply equal without being identical, so
+   * entries that a lookup misses are matched by linear search.
+   */
   #hasSameEntries(a: ReadonlyMap<unknown, unknown>, b: ReadonlyMap<unknown, unknown>): boolean {
     if (a.size !== b.size) return false;
     const remaining = new Map(b);

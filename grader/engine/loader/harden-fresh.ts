@@ -1,6 +1,9 @@
 type Harden = <T>(value: T) => T;
 
-/** Enough for a node's API object (`Env`), which has two levels. The limit also stops cycles. */
+/**
+ * The recursion limit, which also stops cycles. It's enough for a node's API object (`Env`), which
+ * has two levels.
+ */
 const MAX_DEPTH = 3;
 
 /** Whether a function has only a primitive `length` and `name`, and so nothing more to freeze. */

@@ -47,5 +47,5 @@ export function readPlainFile(file: string): PlainFile {
   }
 }
 
-/** Editors and git may convert line endings, which doesn't count as an edit. */
+/** Converts CRLF to LF, so that a conversion by an editor or git doesn't count as an edit. */
 export const normalizeLineEnds = (text: string): string => text.replaceAll('\r\n', '\n');

@@ -61,6 +61,9 @@ export const isOriginalText = (file: string, text: string | undefined): boolean 
 export const isSkeleton = (file: string, skeleton: string): boolean =>
   isOriginalText(skeleton, readPlainFile(path.resolve(ROOT, file)).text);
 
-/** Maps all unedited versions of a file to one, so that an update doesn't look like an edit. */
+/**
+ * Maps every unedited version of a file to the same text, so that a course update doesn't look like
+ * an edit by the student.
+ */
 export const toStableText = (file: string, text: string): string =>
   (isOriginalText(file, text) ? listReleasedTexts(file)[0] : undefined) ?? text;

@@ -1,4 +1,4 @@
-/** Detects edits to a *play* (a demo from the notes). They may invalidate its conclusion. */
+/** Detects edits to a *play* (a demo from the notes), whose conclusion may then no longer hold. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '../../kit/manifest.ts';

@@ -50,7 +50,10 @@ function listUsed(all: readonly Declaration[], text: string): Declaration[] {
     : used;
 }
 
-/** Returns the import statements of `module`, reduced to the names that `text` uses. */
+/**
+ * Generates the imports that `text` needs: the named imports of `module` (a file's source), reduced
+ * to the names that `text` mentions, plus `node:assert` if `text` calls `assert`.
+ */
 function generateImports(module: string, text: string): string {
   const statements = [...module.matchAll(/^import (type )?\{([^}]*)\} from '([^']+)';$/gm)];
   const assertImport = /\bassert\(/.test(text) ? "import assert from 'node:assert';\n" : '';
@@ -123,7 +126,10 @@ export class ${name} extends Rest {\n${methods.join('\n\n')}\n}`;
   return formatCode(file, `${imports}\n${code}\n`);
 }
 
-/** A hidden file that `index.ts` imports gets a visible stub that re-exports it. */
+/**
+ * Generates the files that the student can read. If `index.ts` imports a hidden file, a stub that
+ * re-exports the hidden code takes that file's place.
+ */
 async function generateVisibleFiles(puzzle: Puzzle, shown: ShownProgram): Promise<SourceFiles> {
   const visible = new Map<string, string>();
   for (const [file, text] of puzzle.files) {
@@ -141,7 +147,10 @@ async function generateVisibleFiles(puzzle: Puzzle, shown: ShownProgram): Promis
 const toRestPath = (file: string): string => `./rest/${toScriptName(file)}`;
 export const toScriptName = (file: string): string => file.replace(/\.ts$/, '.js');
 
-/** Points imports at where each file ends up. @param isInRest whether this module is in `rest` */
+/**
+ * Rewrites a module's relative imports, since hidden files move to the `rest` folder.
+ * @param isInRest whether the module itself is in `rest`
+ */
 const redirectImports = (
   text: string,
   { files }: Pick<Puzzle, 'files'>,

@@ -31,7 +31,7 @@ const findThrow = ({ effects }: Turn): Effect | undefined =>
 
 const countValues = ({ lines }: FunctionRun): number => lines.filter(({ values }) => values).length;
 
-/** Skips thin layers, by choosing the function that has the most lines with values. */
+/** Returns the function with the most lines that have recorded values, to skip thin wrappers. */
 const findLongest = (runs: readonly FunctionRun[]): FunctionRun | undefined =>
   runs.toSorted((a, b) => countValues(b) - countValues(a))[0];
 
@@ -64,7 +64,10 @@ function createExcerpt(
   return { node, at, event: cause?.text, relation, action, frames, main, helpers };
 }
 
-/** For an exception: an earlier turn of the node that modified a field which the frames use. */
+/**
+ * For an exception, finds an earlier turn in which the same node modified a field that the throwing
+ * code uses.
+ */
 function findWriter(recording: Recording, thrower: Turn, { frames }: CodeExcerpt): CodeExcerpt[] {
   const listFields = (text: string): string[] => text.match(/\bthis\.#?\w+/g) ?? [];
   const fields = frames.flatMap(({ lines, file }) =>
@@ -123,7 +126,7 @@ export function* generateExcerpts(
     }
 }
 
-/** The code for a report, which is only code that a fact of the run points to. */
+/** Selects the excerpts for a report: only code that the recording links to the violation. */
 export function selectReportCode(
   recording: Recording,
   violation: ViolationEvidence,

@@ -1,6 +1,6 @@
 /**
- * A rule violation cites events as evidence (`violation.proof`; each `Proof` is one cited event).
- * For reports, this finds the source lines and turns (handler executions) behind those events.
+ * Finds the source lines and turns (handler executions) behind the events that a rule violation
+ * cites as evidence. Those events are listed in `violation.proof`.
  */
 import type { NodeId, Proof } from '#harness';
 import type { CodeLocation, Recording, Turn } from './recording.ts';
@@ -69,7 +69,7 @@ export const findLineOfEvent = (lines: readonly EvidenceLine[], cited: Proof) =>
 
 /** The nodes whose waiting tasks may explain a stall, starting with the blamed node. */
 export function listWaitingNodes(recording: Recording, violation: ViolationEvidence): NodeId[] {
-  // In a stall, something didn't happen in time, so no code may have run at the violation.
+  // Waiting tasks matter only if a deadline was missed or no code ran at the time of the violation.
   if (!recording.isStuck && findTurnsAt(recording, violation).length > 0) return [];
   const waiting = new Set(recording.waits.map(({ node }) => node));
   const citedNodes = new Set([violation, ...violation.proof].map(({ node }) => node));

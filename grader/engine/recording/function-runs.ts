@@ -106,7 +106,7 @@ function summarize(func: CodeFunction, funcIndex: number, visits: readonly Visit
     (sum, [site, { count }]) => sum + (site.isResult ? count : 0),
     0,
   );
-  // The other calls are still waiting, or ended without returning a value.
+  // An ellipsis stands for calls that are still waiting or ended without returning a value.
   const otherResults = returnCount < callCount ? ['…'] : [];
   return {
     name: func.name,
@@ -157,7 +157,10 @@ function keepLastPass(visits: readonly Visit[]): Visit[] {
     });
 }
 
-/** Describes a stack frame of an exception: the lines up to the frame's, with their last values. */
+/**
+ * Describes one stack frame of an exception: the function's lines up to the point of the error,
+ * with their last values.
+ */
 export function describeFrame(
   recording: Recording,
   turn: Turn,

@@ -1,12 +1,14 @@
-/** Finds the *turns* (one node's handling of one event) that a fact connects to a violation. */
+/** Finds the turns that led to a violation. A *turn* is one node's handling of one event. */
 import { findEvidenceTurns, findTurnsAt, type ViolationEvidence } from './evidence.ts';
 import { encodeBranch, type Recording, type Turn } from './recording.ts';
 
 /**
- * `cited`: it handled or caused the violation or an event of the proof. `latest`: it's the last
- * message, call or start that a stalled node handled. `sender`: it sent the message that one of
- * these handled. `resumed`: it reached the `await` that one of them continues from. `other`: it's a
- * more distant cause, or it just ran earlier.
+ * How a turn relates to a violation:
+ * - `cited`: handled or caused the violation, or an event that the violation cites.
+ * - `latest`: handled a stalled node's last message, call or start.
+ * - `sender`: sent the message that a related turn handled.
+ * - `resumed`: reached the `await` from which a related turn continues.
+ * - `other`: is a more distant cause, or just ran earlier.
  */
 export type Relation = 'cited' | 'latest' | 'resumed' | 'sender' | 'other';
 
@@ -22,7 +24,10 @@ function listCauses({ turns }: Recording, effects: readonly Turn[]): Turn[] {
   return [...found];
 }
 
-/** Orders all turns: the proof's (its focus first, then the blamed node's), then their causes. */
+/**
+ * Orders all turns by relevance: first those that the violation cites, then their causes. Among the
+ * cited turns, those for events marked `isFocus` come first, then those of the blamed node.
+ */
 export function relateTurns(
   recording: Recording,
   violation: ViolationEvidence,
@@ -48,7 +53,7 @@ export function relateTurns(
   }
   for (const turn of cited.filter(isBlamed)) {
     add('cited', [turn]);
-    // A node that returns a wrong result often just passes on what it was told.
+    // Include the sender too, because a wrong result often comes from a message the node received.
     if (turn.effects.some(({ type }) => type === 'return'))
       add('sender', [turn].flatMap(findSender));
   }
@@ -64,7 +69,7 @@ export function relateTurns(
   return related;
 }
 
-/** A few related turns that take branches which the proof's turns don't, in run order. */
+/** Returns a few related turns that cover branches the cited turns didn't take, in run order. */
 export function findContextTurns(recording: Recording, violation: ViolationEvidence): Turn[] {
   const listBranches = ({ visits }: Turn): number[] => visits.map(encodeBranch);
   const seen = new Set(findEvidenceTurns(recording, violation).flatMap(listBranches));

@@ -15,7 +15,8 @@ export class TurnResults {
 
   /** @param isForwarded whether the returned value is the result of another call */
   add(site: number, value: unknown, isForwarded: boolean, isAsync: boolean): void {
-    // Credit the line that first returned it, but only for objects: primitives can match by chance.
+    // Attribute a forwarded object to the line that first returned it. Don't do this for
+    // primitives, which can be equal by chance.
     const isObject = typeof value === 'object' && value !== null;
     const origin = isForwarded && isObject && this.last?.value === value ? this.last.site : site;
     this.last = { site: origin, value };

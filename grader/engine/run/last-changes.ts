@@ -1,7 +1,7 @@
 /**
- * Adds likely causes to the events that a failure report cites (`violation.proof`; each `Proof` is
- * one citation). A rule only detects the symptom, such as a stale read. The cause is often the last
- * change to the state involved, earlier and on a different node. Verdicts don't depend on this.
+ * Adds likely causes to the events that a failure report cites (`violation.proof`). A rule only
+ * detects the symptom, such as a stale read. The cause is often the last change to the state
+ * involved, made earlier and on a different node. Verdicts don't depend on this module.
  */
 import {
   describeMessage,
@@ -44,7 +44,10 @@ export const occursAtAny = (citations: readonly NodeAndTime[], event: TraceEvent
   event.type !== 'say' &&
   citations.some(({ node, at }) => event.at === at && event.node === node);
 
-/** Truncates a citation. Quotes NaN, which must be a string: messages can't hold the number. */
+/**
+ * Truncates a citation's text. Also puts NaN in quotes: messages can't contain the number NaN, so
+ * the value must have been a string.
+ */
 function clipText(description: string): string {
   const text = description.replaceAll(/(?<!")\bNaN\b/g, '"NaN"');
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH - 1)}…` : text;

@@ -5,12 +5,15 @@ export type Print = EventOf<'say'>;
 
 export const isPrint = (event: TraceEvent): event is Print => event.type === 'say';
 
-/** A report shows this many of a node's prints, so other nodes' prints never displace them. */
+/**
+ * How many of a node's last prints a report shows. These are always kept, however much the other
+ * nodes print.
+ */
 export const LAST_PRINTS = 3;
 
 /** The limit for one run's prints, in characters of JSON. */
 const MAX_SIZE = 8_000_000;
-/** What each extra line of a print counts for, since a replay gives it a row of its own. */
+/** The size charged for each extra line of a print, since a replay shows each line as a row. */
 const ROW_SIZE = 50;
 
 /** `position` is the number of other events that came before the print. */

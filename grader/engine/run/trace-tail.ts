@@ -8,10 +8,11 @@ import { shortenEvent } from './shorten-event.ts';
 function selectHashedFields(event: TraceEvent, fault: FaultKind | undefined): object {
   if (event.type === 'fault')
     return { ...event, kind: undefined, text: fault ? encodeFault(fault) : event.text };
-  // The harness words many errors, and a stack has paths and line numbers.
+  // Hash only the error's name. Its message may be our wording, and its stack has paths and line
+  // numbers, all of which can change.
   if (event.type === 'bug') return { ...event, where: undefined, error: event.error.name };
   if (event.type === 'invoke') return { ...event, waitsSince: undefined };
-  // `think` is a scenario option that Lab 1 reports in its probe events.
+  // Omit `think`, a scenario option that Lab 1 reports in its probe events.
   if (event.type === 'probe' && Object.hasOwn(Object(event.data) as object, 'think'))
     return { ...event, data: { ...(event.data as object), think: undefined } };
   return event;
@@ -32,7 +33,7 @@ export const byteSize = (data: unknown): number => pack(data, 'data').bytes;
 /** The size limits for a trace: per event on average, and in total. */
 const AVERAGE_EVENT_BYTES = 5000;
 const MAX_TRACE_BYTES = 20_000_000;
-/** The room for prints, in characters for each event that the trace keeps. */
+/** How many characters of debug output to keep, per event that the trace keeps. */
 const PRINT_ROOM = 500;
 
 /** How many events of a failing run a report keeps. */

@@ -8,7 +8,10 @@ import { TERMINATION_RULE } from '../grading/verdict.ts';
 import { listScriptFaults, limitEvents, removePieces } from './script-pieces.ts';
 import type { ShrinkTrials } from './shrink-trials.ts';
 
-/** A test doubles a run's length, adding at least this much time: more than any rule's deadline. */
+/**
+ * Each test extends the run by its own length or by this much, whichever is more. This minimum is
+ * longer than any rule's deadline.
+ */
 const MIN_EXTENSION: Millis = 30_000;
 /** A run that needs more events than this is inconclusive. */
 const MAX_RUN_EVENTS = 30_000;

@@ -9,7 +9,10 @@ export type OutsideInput = {
   readonly name: string;
   /** The file and line, relative to the suite's folder. */
   readonly place: string;
-  /** Whether it can change the tests between two commands, which repeating a run can't detect. */
+  /**
+   * Whether this input can change the tests from one command to the next. Repeating a run within
+   * one command can't detect that.
+   */
   readonly isUntracked: boolean;
 };
 
@@ -26,7 +29,10 @@ const INPUT = new RegExp(
 const UNTRACKED = /^(node:)?(fs|child_process|process$|process\.(env|argv)$)/;
 const STRING_OR_COMMENT = /(['"`])(?:\\.|(?!\1)[^\\\n])*\1|\/\/.*|\/\*[^]*?\*\//g;
 
-/** Keeps the line breaks, the names of modules, and templates, which can contain code. */
+/**
+ * Strips comments and strings from source code. Keeps line breaks, module names and template
+ * literals, which can contain code.
+ */
 const removeProse = (source: string): string =>
   source.replace(STRING_OR_COMMENT, (text) =>
     /^(`|['"][\w:/]+['"]$)/.test(text) ? text : text.replace(/.+/g, ''),
@@ -34,7 +40,10 @@ const removeProse = (source: string): string =>
 
 const findVariable = (name: string): string | undefined => /^process\.env\.(\w+)/.exec(name)?.[1];
 
-/** Hosts have no environment variables, so one that isn't set here has no effect anywhere. */
+/**
+ * Whether an input can change the tests between commands. An environment variable counts only if
+ * it's set in this process, because workers don't inherit the environment.
+ */
 function isUntracked(name: string): boolean {
   const variable = findVariable(name);
   return variable === undefined ? UNTRACKED.test(name) : variable in process.env;
@@ -48,7 +57,7 @@ export function scanForInputs(file: string, source: string): OutsideInput[] {
     [...line.matchAll(INPUT)].map(([name]) => ({
       name,
       place: `${file}:${i + 1}`,
-      // The manifest runs once per command, and it selects the scenarios and their points.
+      // Any input in lab.ts counts: it runs once per command, and picks the scenarios and points.
       isUntracked: isOwn && (file === 'lab.ts' || isUntracked(name)),
     })),
   );
@@ -56,7 +65,10 @@ export function scanForInputs(file: string, source: string): OutsideInput[] {
 
 const scans = new WeakMap<CustomSuite, Promise<OutsideInput[]>>();
 
-/** Searches the source text, so an input that it lists may never be read, or may be harmless. */
+/**
+ * Lists a suite's outside inputs. This is a text search, so it may include inputs that are harmless
+ * or never read.
+ */
 export function listOutsideInputs(suite: CustomSuite): Promise<OutsideInput[]> {
   // As in a host, the suite can import any package that the course has installed.
   const nodePaths = [path.dirname(packageFolder('zod'))];

@@ -4,7 +4,10 @@ import type { Plugin } from 'esbuild';
 import { isInside } from '../loader/find-file.ts';
 import { isCourseSource } from './course-imports.ts';
 
-/** A suite may be inside the course or contain it, and may import helpers from other folders. */
+/**
+ * Whether `file` is the suite's own code, rather than the course's or a package's. A suite may be
+ * inside the course or contain it, and may import helpers from other folders.
+ */
 const isSuiteFile = (file: string, folder: string): boolean =>
   isCourseSource(file)
     ? isCourseSource(folder) && isInside(file, folder)

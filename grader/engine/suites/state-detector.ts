@@ -10,7 +10,9 @@ type Run = { readonly id: string; readonly seed: Seed };
 type Outcome = Pick<ScenarioResult, 'digests' | 'passed'>;
 type Observation = Outcome & Pick<ScenarioResult, 'witnessed'>;
 
-/** Enough repetitions that a program's coin flips won't come out the same way twice. */
+/**
+ * Enough repetitions that a nondeterministic program is unlikely to give the same results twice.
+ */
 const REPETITIONS = 12;
 /** A host starts no more runs after this many events, to bound the time of long scenarios. */
 const MAX_EVENTS = 100_000;
@@ -52,7 +54,7 @@ export class StateDetector {
         .map((id) => ({ id, seed: { number: 1, seed: deriveSeed(id, 1, {}) } })),
       ...otherSeeds.map((seed) => ({ id: target.id, seed })),
     ];
-    // One scenario may undo what another has changed, so look after each of them.
+    // Rerun the target after every other run, since one scenario may undo another's changes.
     const alternating = others.flatMap((other) => [other, target]);
     const observeBothOrders = async (): Promise<Observation[]> => {
       const repeated = Array.from({ length: REPETITIONS }, () => target);
@@ -64,7 +66,7 @@ export class StateDetector {
     const varies = (seen: readonly Observation[]): boolean =>
       !areEqual(seen) ||
       seen.some((one) => known && (one.digests !== known.digests || one.passed !== known.passed));
-    // A sound scenario costs only this one host.
+    // Start with a quick check, so that a scenario without shared state needs only one host.
     if (!varies(await this.#observe(program, target, [target, ...alternating]))) return false;
     const seen = await observeBothOrders();
     return varies(seen) && areEqual([seen, await observeBothOrders()]);
@@ -75,7 +77,7 @@ export class StateDetector {
     this.#worker?.end();
   }
 
-  /** Performs `runs` in a fresh host, and returns the outcome of each that is `target`. */
+  /** Performs `runs` in a fresh host, and returns the outcome of each run of `target`. */
   #observe(program: Program, target: Run, runs: readonly Run[]): Promise<Observation[]> {
     const observing = this.#turn.then(async () => {
       if (this.#hasEnded) return [];

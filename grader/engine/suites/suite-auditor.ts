@@ -16,7 +16,7 @@ import { StateDetector } from './state-detector.ts';
 import { locateSuiteError } from './suite-mistakes.ts';
 import { formatPlace } from './read-modules.ts';
 
-/** Short scenarios are compared at least this often, so that a coin flip can't hide. */
+/** The minimum number of comparisons for a short scenario, enough to expose a random choice. */
 const MIN_COMPARISONS = 12;
 /** How often the reference repeats a seed on which the submission's runs differed. */
 const SUSPECT_COMPARISONS = 200;
@@ -26,7 +26,10 @@ const MAX_EVENTS = { routine: 30_000, suspect: 500_000 };
 const SKEWED_GLOBALS =
   "import { Date, Math } from '#course/grader/engine/suites/runtime/skewed-globals.ts';";
 
-/** An import would break a CommonJS file, so those are left alone. */
+/**
+ * Appends an import that replaces `Date` and `Math` with the versions in skewed-globals.ts. Skips
+ * CommonJS files, which an import would break.
+ */
 const skewGlobals = (source: string): string =>
   /\b(Date|Math)\b/.test(source) && /^\s*export\b|\bexport\s*(default\b|\{)/m.test(source)
     ? `${source}\n${SKEWED_GLOBALS}`
@@ -85,7 +88,7 @@ export class SuiteAuditor {
     const repeated = repeatSeeds(seeds);
     const { differs, inputs } = await this.#compareReference(id, repeated, MAX_EVENTS.routine);
     if (differs) return this.#describe(id, inputs);
-    // The second seed shows whether the first has left anything behind.
+    // Test the second seed, to detect any state left over from running the first.
     const [program, seed] = [(await this.#reference)?.forScenario(id), seeds[1] ?? seeds[0]];
     const known = program && seed && (await runSeed(this.#plain, program, id, seed));
     const hasState =
@@ -94,8 +97,9 @@ export class SuiteAuditor {
   }
 
   /**
-   * Changes a result to `broken` (not graded) if the suite may have made it a matter of luck. Runs
-   * that differ aren't enough, or a nondeterministic program could escape a bad grade.
+   * Changes a result to `broken` (not graded) if nondeterminism in the suite may have decided it.
+   * Two differing runs aren't sufficient evidence, because a nondeterministic program could then
+   * escape a bad grade.
    */
   async review(
     row: GradedScenario,
@@ -138,7 +142,7 @@ export class SuiteAuditor {
     );
   }
 
-  /** Repeats the passing seeds, but only if the suite's code has a way to vary. */
+  /** Reruns the passing seeds, but only if the suite's code could be nondeterministic. */
   async #auditPass(
     id: string,
     program: Program,
@@ -157,7 +161,7 @@ export class SuiteAuditor {
     return undefined;
   }
 
-  /** If the suite can't run with the skewed globals, an ordinary repetition still tests it. */
+  /** Runs a seed with the skewed `Date` and `Math`, or with the real ones if that can't finish. */
   async #runSkewed(program: Program, id: string, seed: Seed): Promise<ScenarioResult | undefined> {
     return (
       (await runSeed(this.#skewed, program, id, seed)) ?? runSeed(this.#plain, program, id, seed)
@@ -209,7 +213,10 @@ export class SuiteAuditor {
     return { differs, inputs };
   }
 
-  /** One worker runs each seed twice, so that a module-level counter gets out of step. */
+  /**
+   * Compares the reference program's runs in two workers. One worker runs each seed twice, so that
+   * a module-level counter in the suite would differ between the workers.
+   */
   async #compareReference(
     id: string,
     seeds: readonly Seed[],

@@ -33,7 +33,10 @@ type LoopState = {
   loops?: readonly Loop[];
   /** A key for each set of loops that was probed without success, so it isn't probed again. */
   readonly probed: Set<string>;
-  /** Only one stalled task is left to time out. This resolves once it has ended and been probed. */
+  /**
+   * When several tasks stall, only one keeps running until the timeout. This promise resolves once
+   * that task has ended and its loop has been probed.
+   */
   diagnosis?: Promise<void> | undefined;
 };
 
@@ -51,8 +54,8 @@ export class EndlessLoops {
   }
 
   /**
-   * Runs a task. If it stalls while a different task's hang is being diagnosed, it's probably in
-   * the same loop. If `mayWait` is true, it's then abandoned, and rerun once the loop has a guard.
+   * Runs a task. A task that stalls while another hang is being diagnosed is probably stuck in the
+   * same loop. If `mayWait` is true, such a task is abandoned and rerun once the loop has a guard.
    */
   async run(
     code: string,

@@ -103,7 +103,10 @@ const EXTRA_EXPORTS: Readonly<Record<string, (base: Module) => object>> = {
   worker_threads: () => ({ isMainThread: true }),
 };
 
-/** Extends `base` into a module's shim. Node's `functions` that it lacks become throwing stubs. */
+/**
+ * Builds the shim for a Node module from `base`. `functions` names the real module's functions, and
+ * each one that the shim doesn't implement becomes a stub that throws.
+ */
 export function completeModule(name: string, functions: readonly string[], base: Module): Module {
   const module: Module = Object.assign(base, EXTRA_EXPORTS[name]?.(base));
   for (const member of functions) {

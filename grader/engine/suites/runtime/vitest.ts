@@ -48,7 +48,7 @@ for (const name of TYPED_MATCHERS) {
   };
 }
 
-// An error doesn't say which matcher threw it, but what counts as a difference depends on that.
+// Tag each error with the matcher that threw it, which determines what counts as a difference.
 for (const name of ['toBe', 'toEqual', 'toStrictEqual', 'toMatchObject', 'toHaveProperty']) {
   const match = matchers[name];
   matchers[name] = function (...args): unknown {

@@ -45,7 +45,7 @@ export async function watchSuite(
     watchNemesis(story, filters);
     return story;
   };
-  // Calls made while the modules were loading may belong to a different scenario.
+  // Ignore unseeded inputs read while the modules loaded: they may belong to another scenario.
   const earlier = takeSightings().filter(({ kind }) => kind !== 'unseeded-input');
   const scenarios = Object.fromEntries(
     Object.entries(context.scenarios).map(([id, scenario]) => [
