@@ -4,8 +4,8 @@ import type { NodeId } from '#harness';
 export type KnownNode = { readonly id: NodeId; readonly group: string; readonly state: string };
 
 /**
- * Chooses a partition that strands the largest replica group's leader in a minority, with as many
- * followers as possible. All other nodes are on the other side.
+ * Chooses a partition that puts the leader of the largest replica group in a minority, along with
+ * as many followers as a minority can hold. All other nodes are on the other side.
  */
 export function choosePartition(
   nodes: readonly KnownNode[],

@@ -51,7 +51,10 @@ class CrashTestRun {
     });
   }
 
-  /** Never resolves if called after the test has ended, which stops any remaining loops. */
+  /**
+   * Sleeps for `ms`. If the test has already ended, the promise never resolves, which stops any
+   * loops that are still running.
+   */
   #sleep(ms: Millis): Promise<void> {
     return this.#isOver ? new Promise(() => {}) : wait(ms);
   }
@@ -100,7 +103,7 @@ class CrashTestRun {
     await Promise.all(nodes.map((node) => this.#cluster.kill(node)));
     this.#kills += nodes.length;
     this.#reportProgress();
-    // Stops here if the test has ended, so that no new processes are started.
+    // This sleep never resolves if the test has ended, so no new processes are started.
     await this.#sleep(0);
     await Promise.all(nodes.map((node) => this.#cluster.restart(node)));
   }

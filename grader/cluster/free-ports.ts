@@ -5,8 +5,9 @@ import type { Addresses } from '../../labs/harness/real/index.ts';
 const HOST = '127.0.0.1';
 
 /**
- * Stay below the ephemeral port range. While a node is down, the OS could assign an ephemeral port
- * to an outgoing connection. A peer that is dialing the node could even connect to itself.
+ * The start of our port range, which is below the OS's ephemeral ports. If a node listened on an
+ * ephemeral port, the OS could give that port to an outgoing connection while the node is down. A
+ * peer that is dialing the node could even connect to itself.
  */
 const FIRST_PORT = 15_000;
 const LAST_PORT = 32_000;

@@ -42,6 +42,9 @@ export type FromNode =
     }
   /** The process was stalled for `ms`, for example because the machine is overloaded. */
   | { readonly type: 'delayed'; readonly ms: Millis }
-  /** Sent just before exiting: `failed` has an error message, `bug` the program's exception. */
+  /**
+   * Sent just before the node exits. `failed` carries an error message, and `bug` carries an
+   * exception thrown by the program.
+   */
   | { readonly type: 'failed'; readonly text: string }
   | { readonly type: 'bug'; readonly where: string; readonly error: Bug };

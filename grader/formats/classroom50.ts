@@ -40,7 +40,7 @@ export const writeClassroom50: ReportWriter = (report, { env, ended }) => {
         'max-score': one.maxScore,
         ...(one.message && { message: one.message }),
       })),
-      // The test scores must add up to the total.
+      // Report the remaining points as one more test, so that the scores add up to the total.
       ...(hidden.maxScore > 0
         ? [
             {

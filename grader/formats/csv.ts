@@ -18,7 +18,10 @@ export function formatCell(value: string | number, separator = ','): string {
 
 const NOT_GRADED = 'not graded';
 
-/** Leaves an ungraded report's score empty, because a spreadsheet would count any number. */
+/**
+ * Returns the cells of the total row. If the submission wasn't graded, the score is left empty so
+ * that a spreadsheet doesn't count it as a real grade.
+ */
 function totalCells(report: GradeReport): (string | number)[] {
   const { score, of, notGraded, seedsCut } = report;
   const message = [...listProblems(report), ...(seedsCut ? [SEEDS_CUT] : [])].join('\n');

@@ -2,7 +2,10 @@ import { describeReport, listTests, toJson, type ReportWriter } from './results.
 import { formatCostTitle } from '../kit/costs.ts';
 import type { GradeReport } from '../engine/saved/grade-reports.ts';
 
-/** Ranks only the costs of passing scenarios. Otherwise a program that does nothing would win. */
+/**
+ * Builds the leaderboard from the measured costs. Only passing scenarios are included, since a
+ * program that does nothing would otherwise have the lowest costs.
+ */
 function createLeaderboard({ scenarios }: GradeReport): { leaderboard?: readonly object[] } {
   const leaderboard = scenarios.flatMap(({ id, verdict, costs = [] }) =>
     (verdict === 'pass' ? costs : []).map((cost) => ({

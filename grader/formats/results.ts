@@ -62,10 +62,13 @@ function describeFailure({ verdict, failure, unclaimed }: Scenario): string {
 const sectionLines = (heading: string, lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`)];
 
-/** A proof quotes the program's values, which can be arbitrarily long. */
+/** Truncates each proof line, since it may quote arbitrarily long values from the program. */
 const MAX_PROOF_CHARS = 300;
 
-/** A scenario that a suite hides has no `failure`, and therefore no evidence. */
+/**
+ * Formats a failure's proof, faults, replay command and last events. Returns no lines if the suite
+ * hides the scenario's details.
+ */
 function evidenceLines({ failure }: Scenario): string[] {
   const { proof = [], story, lastEvents = [], homeReplay } = failure ?? {};
   const steps = proof.map(({ at, node, text, place }) =>

@@ -52,7 +52,8 @@ export class SiteLinks {
       resolve: (href) => this.#resolve(href, source),
       findRule: (word) => {
         const place = this.#rules.get(`${lab?.id} ${word}`);
-        // A handout may omit the lab that defines the rule.
+        // Link to the rule only if its page exists. A handout may omit the lab that defines the
+        // rule.
         return this.pages.some(({ file }) => place?.startsWith(`${file}#`)) ? place : undefined;
       },
     };
@@ -76,7 +77,8 @@ export class SiteLinks {
     const isFirstExercise = from.startsWith('notes/') && FIRST_EXERCISE.test(target + anchor);
     if (hasExample && isFirstExercise) return EXAMPLE_PAGE;
     const page = this.#findPage(target);
-    // Workspaces omit some files, so drop the link. In a clone, `npm run check` reports dead links.
+    // The target is missing. A workspace omits some files on purpose, so drop the link. In a full
+    // clone, keep the dead link, which `npm run check` reports.
     if (page === undefined) return HANDOUT ? '' : target;
     return page + anchor;
   }

@@ -24,7 +24,7 @@ const MOVED: Readonly<Record<string, string>> = {
  */
 export function listRedirects(links: SiteLinks): [former: string, present: string][] {
   const { resolve } = links.of({});
-  // A workspace leaves some of these files out, so there is nothing to redirect to.
+  // Skip redirects to files that this workspace doesn't include.
   return Object.entries(MOVED)
     .filter(([, now]) => resolve(now) !== '')
     .map(([former, now]) => [sourcePageName(former), resolve(now)]);

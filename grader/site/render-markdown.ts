@@ -70,7 +70,10 @@ const rewriteLinks = (text: string, links: PageLinks): string =>
 
 const plainMarkdown = new MarkdownIt({ html: true });
 
-/** A hint's question is Markdown inside an HTML block, which the parser leaves alone. */
+/**
+ * Renders the Markdown in <summary> elements, such as a hint's question. The parser doesn't process
+ * Markdown inside HTML blocks.
+ */
 const renderSummaries = (block: string): string =>
   block.replaceAll(/(?<=<summary>).*?(?=<\/summary>)/gs, (text) =>
     plainMarkdown.renderInline(text),

@@ -14,7 +14,7 @@ function renderNoteLink(note: string, pages: readonly SitePage[]): Html {
   const heading = page?.text && findHeadingToken(page.text, anchor ?? '');
   const place = heading && page?.text?.headings.get(heading)?.text;
   const words = [page?.title ?? note, ...(place === undefined ? [] : [place])].join(', ');
-  // A handout may omit the notes for a lab that its own labs depend on.
+  // Use plain text if the note is missing. A handout may omit the notes for earlier labs.
   if (!page) return html`${words}`;
   return html`<a href="${name}.html${anchor === undefined ? '' : `#${anchor}`}">${words}</a>`;
 }

@@ -43,13 +43,17 @@ const MAX_GROWTH = 8;
 /** Below this bound, scaling by 1,000 and delta-encoding don't lose precision. */
 const MAX_EXACT = 2 ** 40;
 
-/** Timestamps are whole microseconds, so scaling them by 1,000 gives small, exact deltas. */
+/**
+ * Whether a number can be stored exactly as a count of thousandths. Timestamps are whole
+ * microseconds, so scaling them by 1,000 gives small, exact deltas.
+ */
 const hasThousandths = (value: number): boolean =>
   Math.abs(value) < MAX_EXACT && Math.round(value * 1000) / 1000 === value;
 
 /**
- * Fields with the same name and kind share one delta sequence (a slot) across all shapes, because
- * an event's timestamp is close to the previous event's, whatever its type.
+ * Returns the key of the delta sequence that a field belongs to. Fields with the same name and kind
+ * share a sequence across all shapes, because consecutive events have similar timestamps even if
+ * their types differ.
  */
 const slotOf = ({ keys }: Build, field: number, kind: FieldKind): string =>
   `${keys?.[field] ?? field} ${kind}`;

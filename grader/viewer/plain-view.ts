@@ -16,7 +16,10 @@ type Node = { readonly disk: Disk; readonly calls: Calls };
 type Nodes = { readonly [node: NodeId]: Node };
 
 const NEW_NODE: Node = { disk: [], calls: [] };
-/** A log may use one cell per entry, which would push the other nodes' cards off the screen. */
+/**
+ * The maximum number of disk cells to show per node. A log may use one cell per entry, and showing
+ * them all would push the other nodes' cards off the screen.
+ */
 const MAX_CELLS = 6;
 
 const saveCells = (disk: Disk, cells: Cells): Disk => [

@@ -147,7 +147,10 @@ export class FileJobRun {
     this.#restartLater(worker);
   }
 
-  /** Waits for the job to finish. If the coordinator is killed, its restart calls this again. */
+  /**
+   * Waits for the coordinator to report that the job is done. If the coordinator is killed first,
+   * `#restartLater` calls this method again after the restart.
+   */
   async #waitForEnd(): Promise<void> {
     const value = await this.#cluster.invoke(COORDINATOR, 'finished');
     if (value !== undefined) this.#end.resolve(undefined);

@@ -141,7 +141,10 @@ function readAnswer({ invoke, end }: Required<Call>, keys: KeyPlace): Edn {
   return told[1];
 }
 
-/** A call that ends in :info, or never ends, may take effect at any later time or not at all. */
+/**
+ * Converts a call to an operation. If the call ends in :info or never ends, its outcome is unknown:
+ * it may take effect at any later time, or not at all.
+ */
 function readCall({ invoke, end }: Call, keys: KeyPlace): RecordedOperation {
   const [key, input] = readKeyAndValue(invoke, keys);
   const ok = end?.type === 'ok' ? end : undefined;
@@ -219,7 +222,10 @@ const findDecrease = (events: readonly EdnMap[], name: string): EdnMap | undefin
 const LOG_LINE =
   /^(?:.*?\sjepsen\.\w+(?::| -)? )?\s*(\d+)\s+(:(?:invoke|ok|fail|info))\s+(:\S+)\s+(.*)/;
 
-/** Unrelated log lines are skipped, but a line that resembles an event must be reported. */
+/**
+ * `LIKE_EVENT` matches log lines that resemble an event. If such a line can't be parsed, we report
+ * an error instead of skipping it as unrelated log output.
+ */
 const [A_TYPE, AN_OP] = [TYPES, Object.keys(OPS)].map((words) => `:?(?:${words.join('|')})`);
 const LIKE_EVENT = new RegExp(
   String.raw`(?:^|[\s,])${A_TYPE}[\s,]+(?=:)${AN_OP}(?![\w-])|` +

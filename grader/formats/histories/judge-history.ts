@@ -1,4 +1,7 @@
-/** Checks a history. An ambiguous file gets a verdict only if its interpretations agree. */
+/**
+ * Checks a history. If the file can be interpreted in several ways, a verdict is returned only if
+ * it is the same for each interpretation.
+ */
 import { checkStore, type Verdict } from '#harness';
 import {
   applyReading,

@@ -8,7 +8,10 @@ export class HistoryError extends Error {}
 /** A key or value, or null if absent. The number 1 and the string "1" differ only in `kind`. */
 export type Value = { readonly text: string; readonly kind: 'text' | 'number' | 'other' } | null;
 
-/** In the `register` model, only null means a missing value. In `kv`, so does the empty string. */
+/**
+ * The supported data models. `register` treats only null as a missing value, while `kv` also treats
+ * the empty string as missing.
+ */
 export const MODELS = ['register', 'kv'] as const;
 export type HistoryModel = (typeof MODELS)[number];
 
@@ -62,7 +65,10 @@ export type Reading = {
   readonly usesTimes?: boolean;
 };
 
-/** Maps times to numbers. Only their order matters, so it uses ranks if any would be rounded. */
+/**
+ * Returns a function that converts a timestamp to a number. If any timestamp would lose precision,
+ * they are all replaced by their rank in sorted order, since only the order matters.
+ */
 function createClock(intervals: readonly Interval[]): (time: string) => number {
   const times = intervals.flatMap((one) => [one.call, one.return ?? one.call]);
   if (times.every((time) => isSafeNumber(time))) return Number;

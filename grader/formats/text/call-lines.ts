@@ -49,7 +49,10 @@ function packCalls(label: string, calls: readonly string[], width: number): stri
   return rows.map((row) => truncateLine(row, width));
 }
 
-/** Getters are left out first, then calls with no outcome, then small functions that run often. */
+/**
+ * Ranks a call for omission when the list is too long. Getters are omitted first, then calls with
+ * no result, then small functions that run repeatedly.
+ */
 function getOmissionOrder(run: FunctionRun): number {
   if (run.writes.length > 0) return 3;
   if (run.parameters.length === 0 && run.callCount > 0) return 0;
@@ -57,7 +60,10 @@ function getOmissionOrder(run: FunctionRun): number {
   return run.callCount > 1 && run.lines.length <= 2 ? 2 : 3;
 }
 
-/** Lists calls with their arguments, results and writes. To fit, it omits values, then calls. */
+/**
+ * Lists calls with their arguments, results and writes. If the list exceeds `maxRows`, values are
+ * shortened first, and then whole calls are omitted.
+ */
 export function callLines(
   label: string,
   runs: readonly FunctionRun[],

@@ -72,7 +72,10 @@ function referenceLines(
   ];
 }
 
-/** While a scenario fails, only the costs of scenarios that exceed a limit are worth showing. */
+/**
+ * Selects the costs to show. If any scenario failed, only scenarios that exceeded a cost limit keep
+ * their costs.
+ */
 export function selectCosts(parts: readonly PartScore[]): readonly PartScore[] {
   if (!parts.some((one) => !isUnimplementedPart(one, parts) && one.rows.some(hasFailed)))
     return parts;

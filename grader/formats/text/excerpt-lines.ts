@@ -43,7 +43,7 @@ const frameLines = (
   frames.map((frame, i) => {
     const callee = frames[i - 1];
     if (!callee) return functionLines(frame, style, topRows);
-    // There may be given code or a callback between two frames.
+    // The caller may have reached the callee indirectly, through given code or a callback.
     const isDirect = frame.lines.at(-1)?.text.includes(`${callee.name}(`);
     return functionLines(frame, style, rows, isDirect ? 'called from ' : 'reached from ');
   });
@@ -87,7 +87,10 @@ export function reportCodeLines(excerpts: readonly CodeExcerpt[], style: Termina
 
 const LEGEND = "These lines ran, with the values after «. They aren't necessarily wrong.";
 
-/** Returns the lines of each hint in `HINT_TEXTS.code`, or of fewer if there is little code. */
+/**
+ * Splits the code excerpts into hints, and returns each hint's lines. There is at most one hint for
+ * each entry in `HINT_TEXTS.code`.
+ */
 export function listCodeHints(
   recording: Recording,
   violation: ViolationEvidence,

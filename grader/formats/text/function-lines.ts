@@ -33,7 +33,10 @@ function sourceLines(
   return addValues([number + first.slice(number.length), ...more], values, style);
 }
 
-/** The function's name, arguments and lines. If they don't fit, lines with values are preferred. */
+/**
+ * Formats a function's name, arguments and executed lines. If there isn't room for every line,
+ * those with recorded values take priority.
+ */
 export function functionLines(
   run: FunctionRun,
   style: TerminalStyle,
@@ -61,7 +64,7 @@ export function functionLines(
       kept.add(one);
       room -= one.rows.length;
     }
-  // The mark keeps a reader from concluding that an omitted line didn't run.
+  // Mark omitted lines with ⋮, so that the reader doesn't assume that they never ran.
   const isOmitted = (i: number): boolean => all[i] !== undefined && !kept.has(all[i]);
   const rows = all.flatMap((one, i) => {
     const [first = '', ...more] = one.rows;

@@ -4,7 +4,7 @@ import { formatReferenceRun } from './blame.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 import { splitColumns, takeColumns, textWidth } from '../../../labs/harness/timeline/text.ts';
 
-/** A scenario's row in the score table. Pure. */
+/** A scenario's row in the score table. Does no I/O. */
 
 const VERDICT_MARKS = {
   pass: '✓',
@@ -45,7 +45,7 @@ function describeSeeds({ seeds, failure }: GradedScenario): string {
   return number > 1 ? `seed ${number} of ${Math.max(number, seeds.asked)}` : '';
 }
 
-/** A title is useless if it's truncated to fewer columns than this. */
+/** The minimum width for a title. Truncating it any further would make it unreadable. */
 const MIN_TITLE_WIDTH = 20;
 
 /**

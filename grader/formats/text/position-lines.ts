@@ -19,7 +19,10 @@ export function positionLines({ steps, next }: LabStatus, style: TerminalStyle):
   return [[...passed, style.bold(last)].join('  ')];
 }
 
-/** Calls a step "broken now" only if it failed in this run. Others may have been fixed since. */
+/**
+ * Describes the steps that have regressed. Only those that failed in this run are called "broken
+ * now", because the others may have been fixed since they were last graded.
+ */
 function describeBroken(broken: readonly StepStatus[]): string {
   const graded = broken.filter(({ lastResult }) => lastResult === 'failure');
   const shown = graded.length > 0 ? graded : broken;

@@ -8,14 +8,17 @@ import { shownRun } from '../../engine/run/shown-run.ts';
 import { formatInteger } from '../../kit/values.ts';
 import { commandLines, wrapText, type TerminalStyle } from './terminal-style.ts';
 
-/** Limits for each print: rows in a terminal, or columns of a single line in piped output. */
+/**
+ * Each printed message is truncated to `MAX_ROWS` rows in a terminal, or to a single line of
+ * `MAX_PIPED_WIDTH` columns in piped output.
+ */
 const MAX_ROWS = 2;
 const MAX_PIPED_WIDTH = 300;
 
 const CUT_OFF =
   'Recording stopped at the limit for an event that hangs, so later prints are missing.';
 
-/** Whether the run was too long to trace, so that its prints come from a sample. */
+/** Whether only a sample of the program's output is available, as the run was too long to trace. */
 const isExcerpt = ({ eventsBeforeKill, hasLastPrints, trace }: FailureDetails): boolean =>
   eventsBeforeKill ? !hasLastPrints : trace?.isUntraced === true;
 
@@ -31,7 +34,7 @@ function printRow({ at, node, text, details }: Print, style: TerminalStyle): str
   return rows.map((row, i) => (i === 0 ? head : ' '.repeat(head.length)) + row);
 }
 
-/** The last prints of the node at fault or, if it printed nothing, those of the other nodes. */
+/** Shows the blamed node's most recent output or, if it printed nothing, the other nodes'. */
 export function lastPrintLines(failure: FailureDetails, style: TerminalStyle): string[] {
   const run = shownRun(failure);
   const prints = (failure.eventsBeforeKill ?? run?.tail ?? []).filter(isPrint);
@@ -53,7 +56,7 @@ export function lastPrintLines(failure: FailureDetails, style: TerminalStyle): s
   ];
 }
 
-/** Says which prints a replay's events lack, if any. */
+/** Warns if some of the program's output is missing from a replay. */
 export function missingPrintLines(
   events: readonly TraceEvent[],
   failure: FailureDetails | undefined,

@@ -29,7 +29,7 @@ export function runTimelineLines(
   form: 'diagram' | 'list' = 'diagram',
 ): string[] {
   const render = form === 'list' ? renderList : renderTimeline;
-  // A message's arrival already shows that it was released.
+  // In a condensed timeline, `release` events can be omitted, since the delivery implies them.
   const isFolded = ({ type }: TraceEvent) => type === 'release' && options.foldsBroadcasts;
   const pins = (one: TraceEvent): boolean =>
     isFaultEvent(one, run.faultyMessages) && !isFolded(one);

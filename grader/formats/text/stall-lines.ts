@@ -27,11 +27,14 @@ export function formatNodes(nodes: readonly string[]): string {
 const sumCounts = (calls: readonly FailedCall[]): number =>
   calls.reduce((sum, { count }) => sum + count, 0);
 
-/** Timeouts come last, because injected faults often explain them. */
+/** A sort key that puts timeouts last, because they are often just caused by injected faults. */
 const isTimeout = ([call]: readonly FailedCall[]): number =>
   Number(call?.outcome !== 'late' && call?.outcome !== 'refused');
 
-/** The largest group of each outcome comes first, so that a flood can't hide a single refusal. */
+/**
+ * Groups calls by method, outcome and source line. The largest group for each outcome is listed
+ * first, so that many calls with one outcome can't crowd out a single refused call.
+ */
 function groupCalls(calls: readonly FailedCall[]): FailedCall[][] {
   const latestFirst = calls.toSorted((a, b) => b.at - a.at);
   const groups = groupBy(latestFirst, (call) =>

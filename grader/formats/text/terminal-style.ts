@@ -6,9 +6,9 @@ export type TerminalStyle = {
   readonly width: number;
   /** Whether a progress line can be updated in place. */
   readonly canRewriteLine: boolean;
-  /** Commands are printed so that they can be pasted into PowerShell. */
+  /** Whether to quote `--` in printed commands, so that they can be pasted into PowerShell. */
   readonly quotesDashes?: boolean;
-  /** The output goes to a program or a file, where a wrapped print would defeat `grep`. */
+  /** Whether output goes to a pipe or file. If so, program output isn't wrapped, to suit `grep`. */
   readonly isPiped?: boolean;
   bold(text: string): string;
   dim(text: string): string;
@@ -24,7 +24,7 @@ type TerminalEnvironment = {
   readonly platform: string;
 };
 
-/** PowerShell also sets `PSModulePath` on Linux and macOS. */
+/** Whether the shell may be PowerShell. On Linux and macOS, we detect it by `PSModulePath`. */
 export const mayBePowerShell = ({
   env,
   platform,

@@ -10,8 +10,8 @@ export type EditorLab = Pick<Lab, 'id' | 'folder' | 'title' | 'parts'> & {
   /** The starter code for the files that the student writes. */
   readonly skeletons: Files;
   /**
-   * Release-independent text to hash for each unedited skeleton, so updates don't invalidate
-   * results.
+   * The text to hash in place of each unedited skeleton. It is the same in every release, so a
+   * course update doesn't invalidate saved results.
    */
   readonly stableSkeletons?: Files | undefined;
   /** The `hashText` hashes of all released versions of the skeletons and given files. */

@@ -94,7 +94,7 @@ async function buildStyle(): Promise<string> {
   return (await transform(style, { loader: 'css', minify: true, target: 'chrome123' })).code;
 }
 
-/** Polyfills for older browsers. A student's program may need them, but the course's don't. */
+/** Polyfills for older browsers. Only students' programs may need them. */
 const IMPORT_BUILT_INS = `import './grader/engine/language/built-ins.ts';`;
 
 /** Builds each lab's engine script, keyed by lab ID. */

@@ -96,7 +96,7 @@ export async function declarePrograms(isOwn: boolean): Promise<Entries> {
   const declared: Record<string, string> = {};
   for (const lab of LABS) {
     const names = [...(course.get(lab.id)?.keys() ?? [])];
-    // Bundle one lab at a time, because a bundling timeout is treated as a build failure.
+    // Bundle one lab at a time. Parallel builds could time out, which counts as a build failure.
     const own = isOwn ? await writeOwnPrograms(lab) : '{}';
     const ours = writeCoursePrograms(names, codes[lab.id] ?? '');
     declared[lab.id] = `const figurePrograms = { ...${ours}, ...${own} };`;

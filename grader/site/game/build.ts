@@ -14,8 +14,8 @@ import type { Programs } from './run/opponents.ts';
 import * as systems from './run/systems.ts';
 
 /**
- * Browser replacements for modules. The game runs only our own programs, so it has no sandbox to
- * supply `node:assert`. No level uses cryptography, so `@noble` can be empty.
+ * Browser replacements for modules. The sandbox normally provides `node:assert`, but the game runs
+ * only our own programs and has no sandbox. `@noble` is empty because no level uses cryptography.
  */
 const STAND_INS: Readonly<Record<string, string>> = {
   'node:assert': `export { assert as default } from './grader/engine/language/assert.ts';`,

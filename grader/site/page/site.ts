@@ -66,7 +66,7 @@ contents?.addEventListener('click', ({ target }) => {
   if (target instanceof Element && target.closest('a') && contents.matches(':popover-open'))
     contents.hidePopover();
 });
-// An open menu would cover the control that Tab moves on to.
+// Close the menu when the focus leaves it, so that it doesn't cover the focused control.
 addEventListener('focusin', ({ target }) => {
   const isOutside = target instanceof Element && !target.closest('#contents, [popovertarget]');
   if (isOutside && contents?.matches(':popover-open')) contents.hidePopover();

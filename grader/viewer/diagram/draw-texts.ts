@@ -16,7 +16,7 @@ export const describeParting = (from: string): string => `${from} differs`;
 const timeText = ({ layout }: Drawing, { at }: Row, place: number): Shape =>
   text('time', [TIME_WIDTH, rowCentre(layout, place) + BASELINE], formatTime(at), 'end');
 
-/** Draws a row's timestamp, unless it repeats the previous one. A quiet row shows its duration. */
+/** Draws a row's timestamp, unless it repeats the previous one. Idle periods show a duration. */
 export function drawTime(drawing: Drawing, row: Row, place: number): Shape[] {
   const { run, layout } = drawing;
   const at = [TIME_WIDTH, rowCentre(layout, place) + BASELINE] as const;
@@ -69,7 +69,7 @@ export function drawLabel(drawing: Drawing, row: MomentRow, place: number): Shap
   const { actor, words } = describeRow(run, row, labels);
   const { type = 'note' } = run.moments[row.main]?.event ?? {};
   const x = actor === '' ? layout.actors : layout.words;
-  // Leave room for a divergence label, which is drawn at the end of the row above its line.
+  // If another run diverges just below this row, leave room on the right for that line's label.
   const parting = run.partings.find(({ moment }) => findRowFrom(run, moment) === place + 1);
   const taken = parting ? describeParting(parting.from).length + 2 : 0;
   const room = Math.max(0, Math.floor((layout.width - x) / CHARACTER_WIDTH) - taken);

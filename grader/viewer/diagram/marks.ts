@@ -33,7 +33,7 @@ export const MARK_LEGEND: readonly (readonly [Mark, string])[] = [
   [{ path: DISC, style: 'mark faded' }, 'faded events could not have affected the selected event'],
 ];
 
-/** Marks differ in shape as well as color, so that color-blind readers can tell them apart. */
+/** Chooses an event's symbol. Symbols differ in shape as well as color, for color-blind readers. */
 export function chooseMark({ type }: TraceEvent): Mark {
   switch (type) {
     case 'start':

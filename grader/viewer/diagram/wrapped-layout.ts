@@ -6,11 +6,14 @@ import type { RunModel } from '../run/run-model.ts';
 import { LINE_HEIGHT, wrapLabel } from './draw-texts.ts';
 import { CHARACTER_WIDTH, createLayout, packLayout, type DiagramLayout } from './layout.ts';
 
-/** Every row is as tall as the tallest, so beyond this many lines we widen the diagram instead. */
+/**
+ * The maximum number of lines per label. If a label needs more, we widen the diagram, because one
+ * tall label would increase the height of every row.
+ */
 const MAX_LINES = 3;
 /** The vertical gap between the labels of adjacent rows. */
 const LEADING = 8;
-/** Narrower labels would wrap in the middle of words. */
+/** The minimum label width. Narrower labels would wrap in the middle of words. */
 const MIN_LABEL_CHARS = 16;
 
 /**

@@ -2,7 +2,10 @@ import { hueClass } from '../diagram/drawing.ts';
 import type { Chip, LabView } from '../lab-view.ts';
 import { html, unseen } from './dom.ts';
 
-/** A chip's style shows its stage. Screen readers and tooltips get the same in words. */
+/**
+ * Creates a chip, styled according to its stage. The stage is also given as text, for tooltips and
+ * screen readers.
+ */
 export function createChip(
   className: string,
   { text, colour, stage, title }: Chip,

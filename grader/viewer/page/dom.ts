@@ -39,7 +39,10 @@ export function button(text: string, onClick: () => void, attributes: Attributes
 /** Text for screen readers only. */
 export const unseen = (text: string): HTMLElement => html('span', { class: 'unseen' }, text);
 
-/** Scrolls only for keyboard users, so that the page doesn't move under a finger or a mouse. */
+/**
+ * Focuses an element. It is scrolled into view only for keyboard users, so that the page doesn't
+ * move during a click or tap.
+ */
 export function moveFocus(element: HTMLElement | null | undefined): void {
   element?.focus({ preventScroll: true });
   if (element?.matches(':focus-visible')) element.scrollIntoView({ block: 'nearest' });

@@ -6,7 +6,7 @@ import { html } from './dom.ts';
 
 type LabeledRun = Omit<Drawing, 'layout'>;
 
-/** A long run lists only this many rows, around the selected one. */
+/** The maximum number of rows to list. In a longer run, those around the selection are listed. */
 const MAX_LISTED_ROWS = 300;
 
 function describeItem(
@@ -35,7 +35,7 @@ export class EventList {
   show(shown: LabeledRun, highlights: Highlights): void {
     const [{ run }, { selectedRow }] = [shown, highlights];
     if (run === this.#run && selectedRow === this.#selected) return;
-    // A note has many timelines, which must not all speak as they load.
+    // Don't announce the initial selection, or every timeline on a page would be read out on load.
     if (this.#run) this.#status.textContent = describeItem(shown, selectedRow, highlights);
     const findItem = (index: number): Element | undefined =>
       this.#list.children[index - this.#first];

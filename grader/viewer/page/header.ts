@@ -83,7 +83,10 @@ export class Header {
     return [html('details', { class: 'output', open }, title, html('div', {}, ...lines))];
   }
 
-  /** A comparison run may stop where the shrunk failure did, even if it has pending calls. */
+  /**
+   * Whether this is a comparison run that ends no later than the failing run. If so, it may have
+   * been stopped while calls were still pending.
+   */
   #isCutShort(runIndex: number): boolean {
     const [failed] = this.#shown.runs;
     const run = this.#shown.runs[runIndex];

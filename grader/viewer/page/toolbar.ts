@@ -86,7 +86,7 @@ export class Toolbar {
   update(): void {
     const { runIndex } = this.#viewerState;
     if (runIndex !== this.#shownRun) {
-      // The filter options and search results belong to the previous run.
+      // The run has changed, so close the filter menu and clear the search results.
       this.#filter.close();
       this.#found.textContent = '';
       this.#shownRun = runIndex;

@@ -46,7 +46,7 @@ class LinkFinder {
         return this.#saves.get(`${event.node} ${event.save}`) ?? NONE;
       case 'return':
         return this.#calls.get(event.call) ?? NONE;
-      // A rule may blame a different node than the one whose event triggered it.
+      // Use the latest event on any node, since the blamed node may not have triggered the check.
       case 'violation':
         return this.#lastAct;
       default:

@@ -49,7 +49,10 @@ const MAIN = `import { openEditor } from './${EDITOR}/page/editor.ts'; openEdito
 const buildEditor = async (packages: string): Promise<string> =>
   shortenNames(await bundle(MAIN, usePackages(packages)), packages);
 
-/** This script exports its function on its own <script> element, where `loadScript` reads it. */
+/**
+ * The upload reader's entry point. It attaches `readUpload` to its own <script> element, which is
+ * where `loadScript` looks for a script's export.
+ */
 const UNZIP = `import { readUpload } from './${EDITOR}/work/read-upload.ts';
   document.currentScript.exported = readUpload;`;
 

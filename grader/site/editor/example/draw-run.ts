@@ -5,7 +5,7 @@ import type { ExampleArrow } from './example-run.ts';
 
 const [WIDTH, CLIENT, BANK] = [400, 30, 370];
 const [TOP, ROW] = [56, 27];
-/** A label's offset along its arrow. The late reply is labeled underneath to avoid an overlap. */
+/** The distance from an arrow's left end to its label. */
 const INDENT = 14;
 
 function drawArrow({ isRequest, label, call }: ExampleArrow, top: number, bottom: number): Shape {
@@ -18,6 +18,7 @@ function drawArrow({ isRequest, label, call }: ExampleArrow, top: number, bottom
     'g',
     { class: `arrow call${call}`, transform },
     shape('path', { d: path }),
+    // The late reply's label goes below its arrow to avoid an overlap.
     shape('text', { x: INDENT, y: !isRequest && call === 0 ? 18 : -7 }, label),
   );
 }

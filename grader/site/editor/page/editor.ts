@@ -147,7 +147,7 @@ export class Editor {
   /** Opens the file whose skeleton has this step's `todo`, or else the part's first file. */
   #openFileOfPart(): void {
     const all = [...this.#listFilesOfPart(), ...Object.keys(this.#place.lab.skeletons)];
-    // A student with their own design empties the skeletons that they don't use.
+    // Skip empty files. Students who use their own design clear the skeletons they don't need.
     const paths = all.filter((path) => this.#work.read(path)?.trim());
     const mark = new RegExp(`todo\\('${this.#guide.step}'|TODO ${this.#guide.step}`);
     const marked = paths.find((path) => mark.test(this.#work.findSkeleton(path) ?? ''));

@@ -23,7 +23,7 @@ function replaceCommand(code: Element, place: EditorContext, act: Act): void {
     action?.kind === 'grade' && !action.selection.isOnReference && /\brun(ning)?\s+$/i.test(before)
       ? `the tests for ${describeSelection(action.selection, place.lab.id)}`
       : piece.text;
-  // Capitalize at the start of a sentence. A table cell continues its heading, so it doesn't count.
+  // Capitalize at the start of a sentence, but not at the start of a table cell.
   const isFirst = before.trim() === '' ? !code.closest('td') : /[.?!]\s*$/.test(before);
   const text = isFirst ? words.replace(/^./, (letter) => letter.toUpperCase()) : words;
   code.replaceWith(createPiece({ ...piece, text }, act));

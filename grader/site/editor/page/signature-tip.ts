@@ -41,7 +41,8 @@ export const createSignatureTip = (
     if (!isOpening && !(state.field(TIP) && (docChanged || selectionSet))) return;
     const show = (signature: Signature | undefined): void => {
       const isHere = view.state.doc === state.doc && view.state.selection.main.head === head;
-      // The user may have typed more while we waited. Open the tooltip anyway after `(` or `,`.
+      // The user may have typed more during the query. If `(` or `,` triggered the query, show the
+      // tooltip anyway.
       const at = Math.min(head, view.state.doc.length);
       if (isHere || (isOpening && view.hasFocus))
         view.dispatch({ effects: SET_TIP.of(signature ? createTip(at, signature) : null) });

@@ -32,7 +32,7 @@ export class TypeHelp {
     this.#readFiles = readFiles;
   }
 
-  /** Loads the compiler, which is deferred because it's over twice the size of everything else. */
+  /** Loads the compiler on demand, because it is over twice the size of the rest of the editor. */
   load(): Promise<void> {
     return (this.#loading ??= this.#start());
   }

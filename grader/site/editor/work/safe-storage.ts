@@ -77,7 +77,8 @@ export class SafeStorage {
   }
 
   /**
-   * Retries pending writes. Stops at a failure, so a file is never overwritten before its backup.
+   * Retries pending writes in order. Stops at the first failure, so that a file is never
+   * overwritten before its backup has been saved.
    */
   flush(): void {
     if (this.#unsaved.size > 0)

@@ -182,8 +182,7 @@ export class Work {
     const path = key.slice(FILE.length);
     const mine = this.#texts.get(path);
     if (this.#own.has(path) && before !== mine) {
-      // The tabs wrote concurrently. Storage has at most one of their versions, so back up the
-      // rest.
+      // Both tabs wrote the file concurrently. Back up each version that isn't the stored one.
       this.#storage.cancel(key);
       const stored = this.#storage.get(key);
       for (const text of [mine, after]) if (text !== stored) this.#backUp(path, text, 'tab');

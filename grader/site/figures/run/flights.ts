@@ -1,6 +1,6 @@
 import type { EventOf, Millis, TraceEvent } from '#harness';
 
-/** A message between two nodes. A duplicated message has two entries: one flying and one held. */
+/** A message between two nodes. A duplicated message has two entries: in flight and held. */
 export type Flight = {
   readonly send: EventOf<'send'>;
   readonly state: 'flying' | 'held' | 'lost' | 'arrived';

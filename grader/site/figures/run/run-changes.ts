@@ -16,8 +16,8 @@ export type MessageName = {
 };
 
 /**
- * A change to one message. `at` records when the reader made the change. Except for `release`, the
- * simulator applies it earlier, when the message is sent.
+ * A change to one message. `at` is the point in the run where the reader made the change. A
+ * `release` takes effect at that time, and all other changes apply when the message is sent.
  */
 export type MessageChange = MessageName & { readonly at?: Millis } & (
     | { readonly do: 'lose' }

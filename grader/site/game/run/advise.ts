@@ -1,4 +1,4 @@
-/** Chooses the game's advice from the buttons that are enabled, so it can always be followed. */
+/** Suggests the player's next move. Only buttons that are currently enabled are suggested. */
 import { countSteps, type Level, type Step } from '../level.ts';
 import { formatGameLink, readSolution } from './game-link.ts';
 import { addMove, addRound, listStages, type Game } from './game.ts';
@@ -74,7 +74,7 @@ export async function advise(
   const choice =
     findSolutionMove(level, game, position) ??
     (await findCuedMove(level, opponent, game, position));
-  // The player may have found another way to win, so we don't call their move a mistake.
+  // If there's no move to suggest, keep the wording neutral: the player may still be able to win.
   const { key, text } = choice ?? {
     key: 'back',
     text: 'Stuck? Press Back until a move is suggested.',

@@ -26,7 +26,7 @@ export type GameLink = {
   readonly problem?: string;
 };
 
-/** Puts `now` last, so that a truncated link can be detected. */
+/** Formats a game's URL fragment. `now` comes last, so that a truncated link can be detected. */
 export function formatGameLink(level: string, release: string, { moves, now }: Game): string {
   const words = new URLSearchParams({ level });
   if (now > 0)

@@ -5,7 +5,7 @@ type Minifier = {
   minifySync(file: string, code: string, options: object): { code: string; errors: unknown[] };
 };
 
-/** Returns undefined where the native addon doesn't load. The editor works without it. */
+/** Loads the optional Oxc minifier. Returns undefined if its native addon can't be loaded. */
 function loadMinifier(packages: string): Minifier | undefined {
   try {
     return createRequire(path.join(packages, 'package.json'))('oxc-minify') as Minifier;

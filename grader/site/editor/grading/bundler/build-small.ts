@@ -1,8 +1,8 @@
 /**
- * A minimal bundler for typical programs, so that grading can start without downloading esbuild (5
- * MB). It accepts esbuild's options and plugins, so it enforces the same import rules. It never
- * decides that a program is invalid: on anything wrong or unusual it throws, and the caller falls
- * back to esbuild.
+ * A minimal bundler for typical programs, so that grading can start without the 5 MB download of
+ * esbuild. It accepts esbuild's options and plugins, so it enforces the same import rules. If a
+ * program is invalid or unusual, this bundler throws and the caller falls back to esbuild, so only
+ * esbuild ever rejects a program.
  */
 import path from 'node:path';
 import type {

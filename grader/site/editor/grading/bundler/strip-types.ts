@@ -84,7 +84,7 @@ class TypeStripper {
   visit(node: TreeNode): void {
     const { type, start, end } = node;
     const isType = TYPES.test(type) || isOnlyType(node);
-    // The parser wrongly accepts `f(a: b)` and `Map<A, >`.
+    // Check for invalid syntax that the parser accepts, such as `f(a: b)` and `Map<A, >`.
     const hasLastComma =
       isType &&
       !type.endsWith('ParameterDeclaration') &&

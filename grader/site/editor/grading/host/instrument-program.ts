@@ -53,7 +53,8 @@ function listWrappings(node: AnyNode): Wrapping[] {
     return [[(node as { body: AnyNode }).body, `{${MARK};`, '}']];
   const grown = findGrowth(node);
   if (grown) return [[grown, `(${GROWTH}, `, ')']];
-  // These functions can build an infinite promise chain, even though each call returns.
+  // Instrument arrow functions that create promises. They can build an infinite promise chain even
+  // though each call returns.
   if (node.type === 'ArrowFunctionExpression' && node.expression)
     return node.async || PROMISE_METHODS.has(findMethodName(node.body))
       ? [[node.body, `(${GROWTH}, ${MARK}, `, ')']]
@@ -61,7 +62,10 @@ function listWrappings(node: AnyNode): Wrapping[] {
   return [];
 }
 
-/** A tail call drops its caller's stack frame. Assigning the result makes it an ordinary call. */
+/**
+ * Turns a tail call into an ordinary call by assigning its result to a variable. A tail call would
+ * remove the caller from stack traces.
+ */
 function preventTailCall(node: AnyNode): Wrapping[] {
   const result =
     (node.type === 'ReturnStatement' && node.argument) ||

@@ -27,9 +27,9 @@ function writeScript(source: string, global: object): string {
 }
 
 /**
- * `isolatedProgram` for WebKit, whose stack traces have no line numbers for code that came from
- * `eval`. They do for a string passed to `setTimeout`, so once the compartment has accepted the
- * source, we compile it again that way.
+ * A version of `isolatedProgram` for WebKit. WebKit's stack traces have no line numbers for code
+ * run by `eval`, but do have them for code passed to `setTimeout` as a string. So once the SES
+ * compartment has accepted the source, we compile it again with `setTimeout`.
  */
 export async function loadAsScript(code: string, hooks: HostHooks): Promise<NodeProgram> {
   let script = '';
@@ -45,7 +45,7 @@ export async function loadAsScript(code: string, hooks: HostHooks): Promise<Node
   await new Promise((resolve) => void setTimeout(resolve));
   const { linkSubmission } = worker;
   delete worker.linkSubmission;
-  // If the browser won't run the script, a grade without line numbers is better than none.
+  // If the browser refused to run the script, use the `eval` version, which has no line numbers.
   if (!linkSubmission) return evaluated;
   return isolatedProgram(code, {
     ...hooks,

@@ -3,11 +3,12 @@ import { IS_FIREFOX } from './browser-engine.ts';
 
 /**
  * Creates an event loop that reports unhandled rejections before the next event, as Node does.
- * Browsers report them in a later task, but in order. So after each event we reject a sentinel
- * promise (the fence), and start the next event once that rejection has been reported.
+ * Browsers report rejections in a later task, but in order. So after each event we reject a
+ * sentinel promise (the fence), and start the next event once that rejection has been reported.
  *
- * Firefox would log every fence as an error, despite `preventDefault`. However, it queues its
- * reports as soon as a task ends, so there the fence is a message posted from the following task.
+ * Firefox would log every sentinel as an error, despite `preventDefault`, so in Firefox the fence
+ * is a message posted from the following task. This works because Firefox queues its rejection
+ * reports as soon as a task ends.
  */
 export function createWorkerEventLoop(): EventLoop {
   const waiting: (() => void)[] = [];
