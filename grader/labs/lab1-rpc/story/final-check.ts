@@ -26,12 +26,15 @@ export async function runFinalCheck(story: BankStory, scenario: Scenario): Promi
   // Ending the faults starts a deadline that a slow bank or a client without retries would miss.
   if (hasSlowBank || step < 'A3') {
     await story.waitForCalls();
-    if (hasSlowBank || story.openCalls.size > 0) return;
+    if (hasSlowBank) return warnSkipped(story, `a bank's think time exceeds ${MAX_THINK} ms`);
+    if (story.openCalls.size > 0)
+      return warnSkipped(story, "a call is still pending, and retries aren't required before A3");
   }
   story.note('Final check: all faults end, and the clients write and then read every account.');
   story.nemesis.stop();
   await story.waitForCalls(DEADLINE);
   const routes = listRoutes(story);
+  if (routes.length === 0) warnSkipped(story, 'no running client can reach a running bank');
   // These calls come first, because a restart could revive a client or server that is stuck.
   for (const route of routes) await completeCall(story, route, DEPOSIT);
   const hadFaults = await injectLateFaults(story, scenario);
@@ -39,6 +42,10 @@ export async function runFinalCheck(story: BankStory, scenario: Scenario): Promi
   for (const route of new Map(routes.map((one) => [one.to, one])).values())
     for (const call of listReads(story, route.to)) await completeCall(story, route, call);
   if (hadFaults) for (const route of routes) await completeCall(story, route, DEPOSIT);
+}
+
+function warnSkipped(story: BankStory, reason: string): void {
+  story.warnings.add(`The final check was skipped: ${reason}.`);
 }
 
 /** A node is down during the final check only if the scenario crashed it permanently. */

@@ -4,7 +4,7 @@ import { gradingFolder, solutionEntry } from '../../../engine/paths.ts';
 import type { OwnTest } from '../../../kit/own-test.ts';
 import { startTraffic, type BankStory } from '../../../labs/lab1-rpc/story/index.ts';
 import type { MapReduceStory } from '../../../labs/lab2-mapreduce/story/index.ts';
-import { findLab, runScenario } from '../../../labs/run-scenario.ts';
+import { findLab, recordScenario, runScenario } from '../../../labs/run-scenario.ts';
 
 /** Returns the violated rule, or else the verdict. Seed 2 has Lab 1's restarts and duplicates. */
 async function judge(
@@ -50,6 +50,19 @@ test.each([
   expect(await judge(lab, { run }, mutant)).toBe('pass');
 });
 
-test.each(['lab1', 'lab2'])("%s's final check accepts a run without nodes", async (lab) => {
-  expect(await judge(lab, { run: async () => {}, ...OPTED_IN })).toBe('pass');
+async function leaveCallPending(story: BankStory): Promise<void> {
+  story.addClients(['c1']);
+  void story.deposit('c1', 1, { within: 600_000 });
+  await story.sleep(1);
+}
+
+test.each<[string, string, Omit<OwnTest, 'title'>]>([
+  ['lab1', 'no running client', { run: async () => {} }],
+  ['lab1', 'think time', { run: async (story: BankStory) => void story.addBank({ think: 501 }) }],
+  ['lab1', 'still pending', { steps: ['A2'], run: leaveCallPending }],
+  ['lab2', 'running coordinator', { run: async () => {} }],
+])('%s warns when it skips the final check: %s', async (lab, reason, options) => {
+  const entry = solutionEntry(findLab(lab));
+  const { run } = await recordScenario({ title: '', ...options, ...OPTED_IN }, { lab, entry });
+  expect(run).toMatchObject({ verdict: 'pass', warnings: [expect.stringContaining(reason)] });
 });
