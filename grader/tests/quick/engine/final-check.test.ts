@@ -7,6 +7,7 @@ import { loadSuite } from '../../../engine/suites/load-suite.ts';
 import { findCopiesWithoutEnding } from '../../../engine/suites/suite-warnings.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import { writeStandaloneSuite } from '../../../engine/suites/write-suite.ts';
+import { addRules } from '../../../kit/lab-kit.ts';
 import { completeOwnTest } from '../../../kit/own-test.ts';
 import { Story } from '../../../kit/story.ts';
 import { LABS } from '../../../labs/index.ts';
@@ -68,4 +69,27 @@ test('every setup occurs equally often with any salt, and only in scenarios that
   expect(pickSetups('size', '42')).toEqual(sizes);
   expect(pickSetups('backlog', '')).not.toEqual(sizes);
   expect(new Set(pickSetups('size', '', false))).toEqual(new Set([1]));
+});
+
+test("a suite's rule doesn't activate a final check's rule with the same ID", async () => {
+  const createBook = (text, delay, fields) => ({
+    rules: [{ id: 'recovers', from: 'A', ...fields }],
+    monitors: [
+      {
+        rules: ['recovers'],
+        create({ after, report }) {
+          after(delay, () => report('recovers', '', text, []));
+          return { observe() {} };
+        },
+      },
+    ],
+  });
+  const lab = {
+    ...(await loadKit('lab1')),
+    rules: createBook('lab', 1, { needsFinalCheck: true }),
+  };
+  const kit = addRules(lab, createBook('suite', 2, {}));
+  const scenario = own({ run: (story) => story.sleep(5) });
+  const run = await runOnce({ kit, scenario, program: () => ({ start: () => ({}) }), seed: '' });
+  expect(run.violation?.text).toBe('suite');
 });
