@@ -46,6 +46,8 @@ export default defineScenario({
     for (let clerk = 0; clerk < CLERKS; clerk++) await story.append('c2', { clerk });
     // Give n1 time to catch up, so that it can be elected.
     await story.sleep(200);
+    // The crash would excuse n1 from replying to c1.
+    await story.waitForRegistrations();
     story.crash(...servers);
     await story.sleep(50);
     story.restart(...servers);

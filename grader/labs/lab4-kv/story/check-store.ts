@@ -118,7 +118,26 @@ export async function checkStore(story: KvStory, check: StoreCheck): Promise<voi
   if (!(await readKeys(story, [newKey], check))) return;
   await story.waitForCalls();
   await story.waitForReplies();
-  // `replicas-agree` can only compare servers that have applied the same entries.
-  await waitForCatchUp(story, listServers());
+  await compareReplicas(story, [listServers()]);
+}
+
+/**
+ * `replicas-agree` can only compare servers that have applied the same entries. A lagging server is
+ * only a warning, because progress is measured where Raft calls `apply`, which Lab 3 grades.
+ */
+export async function compareReplicas(
+  story: KvStory,
+  groups: readonly (readonly NodeId[])[],
+): Promise<void> {
+  for (const servers of groups) {
+    if (await waitForCatchUp(story, servers)) continue;
+    const [last] = servers
+      .filter((id) => story.isUp(id))
+      .toSorted((a, b) => story.lastApplied(a) - story.lastApplied(b));
+    story.warnings.add(
+      `The final check couldn't compare ${last} with the other replicas, because its Raft was ` +
+        `still behind after ${MAX_CATCH_UP_TIME} ms.`,
+    );
+  }
   await story.compareCopies();
 }

@@ -30,6 +30,7 @@ export async function runFinalCheck(story: KvStory, scenario: Scenario): Promise
   const listServers = (): readonly NodeId[] => sortLeaderFirst(story, story.serversUp());
   if (endsWithBareMajority(story, scenario)) await checkBareMajority(story);
   await endFaults(story);
+  const registrations = [...story.pendingRegistrations.keys()];
   await story.waitForLeader();
   // Before step C2, a server that restores a snapshot may lose its sessions.
   if (step < 'C2') await deliverLateRequests(story);
@@ -45,4 +46,5 @@ export async function runFinalCheck(story: KvStory, scenario: Scenario): Promise
   });
   if (step >= 'D2' && story.hasReadIndex)
     for (const id of story.followers()) await askUntilAnswered(story, () => [id], readNewKey);
+  await story.waitForRegistrations(registrations);
 }

@@ -27,7 +27,7 @@ export {
   watchRecovery,
   type FindOwners,
 } from '../rules/progress/recovery-rules.ts';
-export { askUntilAnswered, endFaults, putUntilAnswered, waitForCatchUp } from './check-store.ts';
+export { askUntilAnswered, compareReplicas, endFaults, putUntilAnswered } from './check-store.ts';
 export { deliverLateRequests, keepLateRequests, varyClusterSize, varyRecovery } from './setup.ts';
 export { StoreClient } from './crash-test-client.ts';
 export { createClientView } from './client-view.ts';

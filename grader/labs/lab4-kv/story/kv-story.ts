@@ -21,7 +21,13 @@ import type {
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import { createKvBoot, type NodeOptions } from './boot.ts';
 import { Turns } from './turns.ts';
-import { operationsIn, parseClientReply, parseClientRequest } from './wire.ts';
+import {
+  isRegistration,
+  operationsIn,
+  parseAnsweredRegistration,
+  parseClientReply,
+  parseClientRequest,
+} from './wire.ts';
 
 /** The default timeout of `ask`. */
 const REPLY_TIMEOUT: Millis = 1000;
@@ -50,6 +56,8 @@ export class KvStory extends RaftStory {
   hasReadIndex = false;
   /** @internal When the background traffic starts its last calls. */
   trafficEndsAt: Millis = 0;
+  /** @internal Like `#unanswered`, but for `RegisterClient`. */
+  readonly pendingRegistrations = new Map<number, NodeId>();
   readonly #keys = new Set<Key>();
   #values = 0;
   readonly #crashes = new Map<NodeId, Promise<undefined>>();
@@ -74,14 +82,17 @@ export class KvStory extends RaftStory {
       this.#lastRequestAt = event.at;
       const asked = [...this.#inFlight].find((one) => one.client === from && one.server === node);
       if (asked) this.#inFlight.delete(asked);
-    } else if (event.type === 'send')
+    } else if (event.type === 'deliver' && isRegistration(event.message))
+      this.pendingRegistrations.set(event.delivery, event.node);
+    else if (event.type === 'send') {
       this.#unanswered.delete(parseClientReply(event.message)?.delivery ?? -1);
-    else if (event.type === 'probe' && event.name === 'proposed') {
+      this.pendingRegistrations.delete(parseAnsweredRegistration(event.message) ?? -1);
+    } else if (event.type === 'probe' && event.name === 'proposed') {
       if (this.#lastRequestAt) this.#lag ??= event.at - this.#lastRequestAt;
       if ((event.data as { readonly where?: Plain }).where) this.proposers.add(event.node);
     } else if (event.type === 'crash')
-      for (const [delivery, node] of this.#unanswered)
-        if (node === event.node) this.#unanswered.delete(delivery);
+      for (const pending of [this.#unanswered, this.pendingRegistrations])
+        for (const [delivery, node] of pending) if (node === event.node) pending.delete(delivery);
   }
 
   protected override createBoot(role: Plain): BootNode {
@@ -341,6 +352,12 @@ export class KvStory extends RaftStory {
   /** @internal A rule gives a server 2 seconds to reply, even if the client has stopped waiting. */
   waitForReplies(): Promise<boolean> {
     return this.until(() => this.#unanswered.size === 0, MAX_REPLY_TIME);
+  }
+
+  /** @internal Like `waitForReplies`, for the registrations with these delivery IDs. */
+  async waitForRegistrations(ids = [...this.pendingRegistrations.keys()]): Promise<void> {
+    const areAnswered = (): boolean => !ids.some((id) => this.pendingRegistrations.has(id));
+    if (!areAnswered()) await this.until(areAnswered, MAX_REPLY_TIME);
   }
 
   /** Peeks at every used key on each running server, so that a rule can compare the replicas. */

@@ -2,11 +2,10 @@
 import { createDice, type Intervention, type Millis, type NodeId, type Plain } from '#harness';
 import type { Key } from '../../../../labs/lab4-kv/types.ts';
 import { keepBareMajority } from '../../../kit/bare-majority.ts';
-import { isFields } from '../../../kit/values.ts';
 import { putUntilAnswered, waitForCatchUp } from './check-store.ts';
 import type { KvStory } from './kv-story.ts';
 import { writeUntilSnapshot } from './wide-faults.ts';
-import { parseClientRequest } from './wire.ts';
+import { isRegistration, parseClientRequest } from './wire.ts';
 
 /** The number of servers, for a scenario that never needs to tolerate the loss of one. */
 export const varyClusterSize = (story: KvStory): number =>
@@ -18,8 +17,7 @@ const lateRequests = new WeakMap<KvStory, Intervention[]>();
 
 /** A request without a session would rightly be executed again. */
 const isSafeToRepeat = (message: Plain): boolean =>
-  parseClientRequest(message)?.args.session !== undefined ||
-  (isFields(message) && message['kind'] === 'rpc' && message['method'] === 'RegisterClient');
+  parseClientRequest(message)?.args.session !== undefined || isRegistration(message);
 
 /**
  * On half of the seeds, holds copies of some of the clerks' requests for `deliverLateRequests`.

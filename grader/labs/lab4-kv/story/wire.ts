@@ -50,6 +50,15 @@ export function parseClientRequest(
     : undefined;
 }
 
+export const isRegistration = (message: Plain): boolean =>
+  isFields(message) && message['kind'] === 'rpc' && message['method'] === 'RegisterClient';
+
+/** If a message is a `RegisterClient` reply, returns the delivery ID of its request. */
+export function parseAnsweredRegistration(message: Plain): number | undefined {
+  const one = message as RpcMessage | null;
+  return one?.kind === 'rpc-reply' && one.method === 'RegisterClient' ? one.delivery : undefined;
+}
+
 /** Returns the client ID from a successful `RegisterClient` reply. */
 export function parseAssignedId(message: Plain): string | undefined {
   const { kind, method, reply } = (message ?? {}) as Partial<

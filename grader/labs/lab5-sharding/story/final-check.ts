@@ -2,12 +2,12 @@
 import type { Millis, NodeId } from '#harness';
 import {
   askUntilAnswered,
+  compareReplicas,
   deliverLateRequests,
   endFaults,
   putUntilAnswered,
   varyOperation,
   varyRecovery,
-  waitForCatchUp,
 } from '#kit/lab4';
 import type { Key } from '#lab4';
 import { shardOf, type GroupId, type Shard } from '../../../../labs/lab5-sharding/types.ts';
@@ -190,7 +190,6 @@ class FinalCheck {
     const groups = Object.values(story.serversOf(story.groupIds));
     // Single servers have no replicas to compare, but step B1 checks that `peek` works.
     if (this.#step > 'B1' && groups.every(({ length }) => length === 1)) return;
-    for (const servers of groups) await waitForCatchUp(story, servers);
-    await story.compareCopies();
+    await compareReplicas(story, groups);
   }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runClerks, type KvStory } from '#kit/lab4';
 import { solutionEntry } from '../../../engine/paths.ts';
-import { findLab, runScenario } from '../../../labs/run-scenario.ts';
+import { findLab, recordScenario, runScenario } from '../../../labs/run-scenario.ts';
 
 const ENDINGS: Record<string, (story: KvStory) => unknown> = {
   'no clients': () => {},
@@ -29,4 +29,17 @@ test.each(Object.keys(ENDINGS))("Lab 4's final check works after %s", async (tit
   // Make sure that the final check reached its last stage, which compares the replicas.
   const lastPeek = result.events.findLast((one) => one.type === 'invoke' && one.method === 'peek');
   expect(lastPeek).toMatchObject({ args: ['final'] });
+});
+
+test("Lab 4's final check warns about a replica that it can't compare", async () => {
+  const run = async (story: KvStory): Promise<void> => {
+    story.startServers(3);
+    story.world.beginFault({ kind: 'isolate', node: 'n2' });
+  };
+  const options = { lab: 'lab4', entry: solutionEntry(findLab('lab4')) };
+  const result = await recordScenario({ title: '', steps: ['A3'], finalCheck: true, run }, options);
+  expect(result.run).toMatchObject({
+    verdict: 'pass',
+    warnings: [expect.stringContaining("couldn't compare n2")],
+  });
 });
