@@ -6,8 +6,9 @@ import type { OutputChange } from './story/file-store.ts';
 import { labels } from './story/labels.ts';
 
 type Worker = {
-  /** The inputs being mapped. `keys` counts the keys reduced since the last restart. */
+  /** The input files that the worker is mapping. */
   readonly inputs: readonly string[];
+  /** The number of keys reduced since the last restart. */
   readonly keys: number;
 };
 type Job = {

@@ -44,7 +44,7 @@ export function createWaitingBoot(program: NodeProgram, role: Plain): BootRealNo
 
 class RaftClient implements CrashTestClient {
   readonly #cluster: Pick<ClusterApi, 'invoke' | 'sleep'>;
-  /** The presumed leader's index in `SERVERS`, modulo its length. */
+  /** Our guess at the leader, as an index into `SERVERS` that wraps around. */
   #leader = 0;
   #lastIndex: Index = 0;
 

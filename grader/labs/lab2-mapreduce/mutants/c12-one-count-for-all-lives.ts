@@ -14,7 +14,7 @@ export const declaration = defineMutant({
 
 type Numbered = Progress & { readonly number?: number };
 
-/** Uses the worker's uptime as each reply's sequence number. */
+/** Numbers each reply with the worker's uptime, so the numbers start over after a restart. */
 class NumberingWorker extends Worker {
   readonly #startedAt: Millis = this.env.now();
 

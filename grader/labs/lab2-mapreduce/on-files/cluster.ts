@@ -21,7 +21,7 @@ function createConfig(env: Env, life: Parameters<BootRealNode>[1], role: FileJob
   };
 }
 
-/** Counts a worker's map tasks since its last restart, because a crash loses their output. */
+/** Counts a worker's finished map tasks. A crash loses their output, so it resets the count. */
 class WorkerView implements NodeView {
   readonly #mapped = new Set<string>();
 

@@ -11,7 +11,7 @@ export type InputFile = {
 export type InputPiece = InputFile & {
   /** The name of the whole file, for the job's output. */
   readonly source: string;
-  /** The line number, from 1, at which the piece starts. Only set for pieces of whole lines. */
+  /** The 1-based number of the piece's first line. Set only when splitting at line boundaries. */
   readonly firstLine?: number;
   readonly start: number;
   readonly end: number;

@@ -22,7 +22,7 @@ export type WorkerRole = {
   readonly pieces: readonly InputPiece[];
   readonly reducers: number;
   readonly coordinator: NodeId;
-  /** The folder of the output files. */
+  /** The output directory. */
   readonly output: string;
 };
 export type FileJobRole = CoordinatorRole | WorkerRole;
@@ -55,7 +55,10 @@ export const cutInputs = (
   bytes?: number,
 ): InputPiece[] => cutIntoPieces(files, bytes, app === 'grep' || app === 'sort' ? 'line' : 'word');
 
-/** Creates an application that maps the pieces from `cutInputs`, but reports on whole files. */
+/**
+ * Creates the chosen application. Its inputs are the pieces from `cutInputs`, but its output refers
+ * to the original files.
+ */
 export function createApp(choice: AppChoice, pieces: readonly InputPiece[]): App {
   const byName = new Map(pieces.map((piece) => [piece.name, piece]));
   const findOrigin = (input: string): Origin => byName.get(input) ?? { source: input };

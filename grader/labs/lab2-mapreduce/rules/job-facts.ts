@@ -9,7 +9,7 @@ import { COST } from '../story/simulated-job.ts';
 /** Quotes a string for a report, since keys may contain tabs and other invisible characters. */
 export const quote = (text: string | undefined): string => JSON.stringify(text ?? '');
 
-/** A key's partition and sources, computed from the job's input. */
+/** Which partition a key belongs to, and which input files its values come from. */
 export type KeyFacts = {
   readonly partition: number;
   /** The input file of each value that is emitted for this key. */
@@ -39,7 +39,7 @@ export class JobFacts {
     return Object.keys(this.options.inputs);
   }
 
-  /** The keys of an output file, each with its correct line, in order. */
+  /** Returns the expected lines of an output file and their keys, sorted by key. */
   linesOf(name: FileName): readonly { readonly key: Key; readonly text: string }[] {
     const keys = [...this.keys].filter(([, { partition }]) => outputName(partition) === name);
     const texts = this.output.get(name)?.split('\n') ?? [];

@@ -153,7 +153,7 @@ describe('shares-reduce-tasks', () => {
 
   test('a worker that is idle while a reduce task waits is reported', () => {
     const run = mapAll().reduce('w1', 'the', 2);
-    // Each of the two input files adds time to fetch its output.
+    // The limit is 390 ms: 350 ms, plus 20 ms to fetch each of the two map outputs.
     run.waitUntil(380);
     expect(run.brokenRequestedRules).not.toContain('shares-reduce-tasks');
     run.waitUntil(400);

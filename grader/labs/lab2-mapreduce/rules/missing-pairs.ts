@@ -29,7 +29,10 @@ export function describeChangedKey(
   );
 }
 
-/** Describes what may have kept pairs from a reducer: an unfinished map, a crash, or a loss. */
+/**
+ * Finds the likely reason that a reducer missed some pairs: an unfinished map task, a crash or a
+ * lost message.
+ */
 export function findWhyMissing(
   facts: RunFacts,
   inputs: readonly string[],

@@ -26,7 +26,8 @@ export function correctForm(text: string, correct: readonly Line[]): string[] {
   const exact = new Set(correct.map((line) => line.text));
   const found = text.split('\n');
   const present = new Set(found);
-  // With a different separator, a line may match two keys. Pick the first that is still missing.
+  // A line with the wrong separator may match more than one expected line. Pick the first one that
+  // hasn't been matched yet.
   const missing = correct.filter((line) => !present.has(line.text));
   return found.flatMap((line) => {
     if (exact.has(line)) return [line];

@@ -1,4 +1,4 @@
-/** Checks that no worker takes an output file away by renaming it. */
+/** Checks that no output file goes missing because a worker renamed it. */
 import type { EventOf } from '#harness';
 import { cite } from '../../../kit/values.ts';
 import { parseRename } from '../story/file-store.ts';
@@ -11,7 +11,7 @@ const RULES = ['keeps-output'] as const;
 export const removalRules = { rules: RULES, watch };
 
 function watch(context: RuleContext<typeof RULES>, facts: RunFacts): RunWatcher {
-  /** The file store executes each operation once, however often its request arrives. */
+  /** The operations seen so far. Duplicates are skipped, since the file store ignores them too. */
   const executed = new Set<string>();
   const removed = new Map<string, { event: EventOf<'deliver'>; to: string }>();
   let done: EventOf<'return'> | undefined;

@@ -35,7 +35,7 @@ export class WorkerFacts extends NodeFacts {
   idleSince: Millis = 0;
   #busyTime: Millis = 0;
   #busySince: Millis = 0;
-  /** The end of the worker's latest task or, if it hasn't finished one, its startup. */
+  /** The event that ended the worker's latest task. Initially, the worker's start event. */
   lastWork: { readonly event: EventOf<'probe' | 'start'>; readonly text: string } | undefined;
   readonly reductions = new Map<Key, { readonly event: Probe; readonly count: number }>();
   /** For each file name: the latest request to start writing it, or to rename a file to it. */
@@ -109,14 +109,17 @@ export class RunFacts {
   readonly outputs = new Map<FileName, Commit & { created: Probe; writes: number }>();
   /** The latest rename request for each destination name. */
   readonly renames = new Map<FileName, { event: EventOf<'send'>; from: FileName }>();
-  /** For each file: the first half of every write since the file was last committed as output. */
+  /**
+   * The first half of each text written, by file name. Used to detect a shared temporary file. A
+   * file's list is cleared when it is committed as output.
+   */
   readonly firstHalves = new Map<FileName, string[]>();
   /** When the first fault began, or the first message was lost. */
   firstFaultAt: Millis | undefined;
   /** Whether a fault other than a crash has occurred, so messages may be lost or late. */
   isDisturbed = false;
   coordinator: NodeId | undefined;
-  /** Each start of the coordinator, and when it next crashed. */
+  /** The start event and crash time of each incarnation of the coordinator. */
   readonly coordinatorLives: { readonly start: Probe; endedAt: Millis }[] = [];
   completeAt: Millis | undefined;
   /** Whether `finished` has been called on the coordinator. Shrinking may remove that call. */
@@ -172,7 +175,10 @@ export class RunFacts {
     }
   }
 
-  /** The crash that lost a map task's output, unless its worker may have saved it to disk. */
+  /**
+   * Returns the crash that destroyed a map attempt's output, if any. The output isn't considered
+   * lost if the worker is running again and may have saved it to disk.
+   */
   findLoss({ node, start, end }: MapAttempt): EventOf<'crash'> | undefined {
     const { crashes, saves, isUp } = this.world.node(node);
     const isSaved = isUp && (saves.get(start.life) ?? -1) >= (end?.at ?? Infinity);

@@ -21,7 +21,10 @@ export const scheduleRules = { rules: RULES, watch };
 
 /** Leaves room for a worker that polls five times a second, and so idles for up to 200 ms. */
 const MAX_IDLE: Millis = 300;
-/** Time allowed for assigning a task. The rules see it only at `job.map` or `job.reduce`. */
+/**
+ * Time allowed between assigning a task and the worker's call to `job.map` or `job.reduce`. The
+ * rules can't observe the assignment itself.
+ */
 const TIME_TO_BEGIN: Millis = 50;
 /** Extra time per map output, since a reduce task may fetch them one at a time. */
 const TIME_TO_FETCH: Millis = 20;
@@ -74,13 +77,13 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
   checkJournal({ input, node, start }: MapAttempt): void {
     const { coordinator, coordinatorLives, mapAttempts } = this.facts;
     if (coordinator === undefined || coordinatorLives.length < 2) return;
-    // If messages are lost or late, a coordinator cannot know in time which tasks are completed.
+    // Skip the check if messages may be lost or late: the coordinator may have missed a completion.
     if (this.facts.isDisturbed) return;
     const own = mapAttempts.filter((one) => one.input === input);
     // A rerun is justified if an earlier attempt's worker has failed, since its output may be lost.
     if (own.slice(0, -1).some((one) => this.facts.world.node(one.node).hasFailed)) return;
-    // If any worker has failed, count only tasks completed before the first restart. After it, the
-    // coordinator may be waiting for the failed worker, unaware of tasks that it assigned earlier.
+    // If any worker has failed, count only tasks completed before the first restart. A restarted
+    // coordinator may be stuck waiting for that worker, unaware of the tasks it assigned earlier.
     const lives = coordinatorLives.slice(0, this.#hasWorkerFailed() ? 1 : -1);
     // A coordinator hears only about the tasks that it assigned since its last restart.
     const before = own.find(({ start: { at }, end }) =>

@@ -1,7 +1,7 @@
 import { dealIntoFiles, defineScenario, drawPairLines } from '#kit/lab2';
 import { AWKWARD_KEYS, seedNumber, isNthSeed, splitTexts } from '#kit/wide';
 
-/** Suffixes for keys. Some make sorting whole output lines differ from sorting by key. */
+/** Suffixes for keys. Some catch a program that sorts whole lines instead of sorting by key. */
 const ENDS = ['', '', '', ' 10', ' 2', '\t7', '!', ', the'];
 
 /** Pairs that look identical when key and value are joined. `=` is reserved as the separator. */
@@ -30,7 +30,7 @@ export default defineScenario({
       story.startJob({ app: 'sort', inputs: dealIntoFiles(dice, lines, 2) });
     else {
       const inputs = dealIntoFiles(dice, drawPairLines(dice, AWKWARD_KEYS.length), 3);
-      // Two keys can be in the wrong order only if they are in one file.
+      // Some seeds use one reducer, since sort order can be checked only within an output file.
       story.startJob({ app: 'pairs', inputs, reducers: seedNumber(story) % 3 === 1 ? 1 : 3 });
     }
   },

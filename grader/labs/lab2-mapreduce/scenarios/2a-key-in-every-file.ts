@@ -1,7 +1,7 @@
 import { defineScenario, runLargeJob, type JobSetup } from '#kit/lab2';
 import { OVER_256, isNthSeed } from '#kit/wide';
 
-/** Each file has the common key, and four of its own: more than a thousand keys in all. */
+/** Creates a job with over a thousand keys. Every file contains `k` and four unique keys. */
 function createManyFiles(): JobSetup {
   const files = Array.from(
     { length: OVER_256 },

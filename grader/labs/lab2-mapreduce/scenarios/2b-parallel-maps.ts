@@ -18,8 +18,8 @@ export default defineScenario({
     const workers = dice.integer(4, 6);
     const unlucky = dice.integer(0, workers - 1);
     /**
-     * Picks the long files so that one worker gets only long ones if a program assigns files up
-     * front, either round-robin or in blocks.
+     * Catches programs that assign all files up front. Whether they assign round-robin or in
+     * contiguous blocks, the `unlucky` worker ends up with nothing but long files.
      */
     const isLong = (file: number): boolean =>
       file % workers === unlucky || Math.floor((file * workers) / FILES) === unlucky;

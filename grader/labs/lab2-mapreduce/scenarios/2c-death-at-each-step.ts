@@ -6,7 +6,7 @@ const RUNS = 4;
 /** If no worker has crashed for this many ms, assume that no new kinds of event are coming. */
 const LULL = 8000;
 
-/** Three rounds of `RUNS` seeds, then four seeds in which a single task keeps crashing workers. */
+/** The first 12 seeds cover each kind of event three times. The last four run `failOneTask`. */
 const SEEDS = 4 * RUNS;
 
 async function failOneTask(story: MapReduceStory, nth: number): Promise<void> {

@@ -1,8 +1,8 @@
-/** The end of a Lab 2 scenario. The rule `finishes` sets the deadline. */
+/** Waits for the job at the end of a scenario. The `finishes` rule enforces the deadline. */
 import type { Millis } from '#harness';
 import { COORDINATOR, type MapReduceStory } from './map-reduce-story.ts';
 
-/** Longer than the deadline of any job, so that a wait never ends before the rule has decided. */
+/** Longer than any job's deadline, so `finishes` reports a stuck job before the wait times out. */
 const MAX_WAIT: Millis = 12 * 3_600_000;
 /** How long the run continues after the job, so that late attempts can reach the output files. */
 const AFTERMATH: Millis = 500;

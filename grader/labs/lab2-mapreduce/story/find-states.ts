@@ -44,7 +44,7 @@ function findTaskState({ violation, history }: FailedRun): InvolvedState[] {
     const asked = request ? `, in reply to "${describeMessage(request.message)}"` : '';
     news.set(one, `receives "${describeMessage(event.message)}" from ${event.from}${asked}`);
   }
-  // The match is approximate, so the caption doesn't claim that the message concerns the task.
+  // Use a neutral caption, because messages are matched to tasks by a heuristic that can be wrong.
   return [{ caption: 'shown for context', describeChange: (one) => news.get(one) }];
 }
 

@@ -24,7 +24,7 @@ export {
 } from './wide-faults.ts';
 export { dealIntoFiles, drawJob, drawPairLines, runLargeJob } from './wide-jobs.ts';
 
-/** Enough for a program that polls every few milliseconds while it waits out a long timeout. */
+/** The event limit is high because a program may poll every few ms throughout a long timeout. */
 const LIMITS = { events: 600_000 };
 
 /** Defines a Lab 2 scenario, whose `run` receives a `MapReduceStory`. */

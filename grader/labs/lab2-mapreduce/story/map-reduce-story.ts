@@ -13,7 +13,10 @@ import { drawText } from './texts.ts';
 export const COORDINATOR: NodeId = 'coordinator';
 
 export type JobSetup = {
-  /** Such as 'wordCount', which lowercases words, 'invertedIndex' or 'sort'. See apps.ts. */
+  /**
+   * The application, such as 'wordCount' (which lowercases words), 'invertedIndex' or 'sort'. See
+   * apps.ts.
+   */
   readonly app?: SimulatedAppName;
   /** The approximate length of each input file, in characters. The files contain random words. */
   readonly lengths?: readonly number[];
@@ -34,7 +37,7 @@ export class MapReduceStory extends Story {
   workers: readonly NodeId[] = [];
   /** Whether the coordinator has reported the job as done. */
   isDone = false;
-  /** @internal Like `isDone`, but a coordinator that crashes must report it again. */
+  /** @internal Like `isDone`, but reset to false when the coordinator crashes. */
   isDoneSinceRestart = false;
   /** @internal The scenario that is running. */
   scenario: Scenario | undefined;
@@ -60,7 +63,10 @@ export class MapReduceStory extends Story {
     });
   }
 
-  /** Called each time the coordinator starts, because a crash loses the pending call. */
+  /**
+   * Waits for the coordinator to report that the job is done. Runs again after each restart,
+   * because a crash loses the pending `finished` call.
+   */
   async #awaitJob(): Promise<void> {
     await this.world.invoke(COORDINATOR, 'finished' satisfies keyof Application);
     this.isDone = true;

@@ -1,4 +1,4 @@
-/** What varies by seed in Lab 2's scenarios. */
+/** Varies the setup of Lab 2's scenarios from seed to seed. */
 import { createDice, type Millis } from '#harness';
 import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
 import type { Story } from '../../../kit/story.ts';
@@ -8,7 +8,10 @@ import { FILE_STORE } from './file-store.ts';
 /** A run's nth message is copied with probability COPY_RATE / (n + COPY_RATE). */
 const COPY_RATE = 6;
 
-/** Varies a job that is about to start, and returns its default number of reduce tasks. */
+/**
+ * Returns the default number of reduce tasks for this seed. On some seeds, also makes the network
+ * deliver late duplicates. Call it before starting the job.
+ */
 export function varyJob(story: Story, scenario: Scenario | undefined): number {
   // Don't vary scenarios with extra rules: their limits on speed and reruns were set for a
   // particular job on a quiet network.

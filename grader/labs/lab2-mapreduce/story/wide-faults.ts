@@ -15,7 +15,10 @@ import {
 import { FILE_STORE, parseWrite } from './file-store.ts';
 import { COORDINATOR, type MapReduceStory } from './map-reduce-story.ts';
 
-/** Caps the losses in case `kindOfMessage` mistakes a protocol's data for many different kinds. */
+/**
+ * Limits how many messages are dropped. `kindOfMessage` is a heuristic, and may classify messages
+ * as different kinds when only their data differs.
+ */
 const MAX_KINDS_LOST = 3;
 
 /**
@@ -84,8 +87,9 @@ export function crashDuringWrite(story: MapReduceStory): void {
 const CRASH_LIMITS = { lull: 60_000, events: 200_000 } as const;
 
 /**
- * Starts a job in which one task crashes each worker that begins it. With `death`, all but one of
- * many workers crash permanently. With `crash`, the only worker restarts over a hundred times.
+ * Starts a job with one task that crashes any worker that runs it. If `harm` is 'death', workers
+ * crash permanently until only one is left. If it is 'crash', the job has a single worker, which
+ * crashes and restarts over a hundred times.
  */
 export async function strikeOneTask(
   story: MapReduceStory,

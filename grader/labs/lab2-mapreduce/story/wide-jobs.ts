@@ -13,7 +13,7 @@ import { drawText } from './texts.ts';
 
 /** Excludes newlines, which end an output line, and `=`, which ends a key in the `pairs` input. */
 const IN_A_LINE = { isAllowed: (text: string): boolean => !/[\n=]/.test(text) };
-/** File names become keys in plain data, which can't have a `__proto__` field. */
+/** Excludes `__proto__`: file names are used as object keys, and plain data forbids that key. */
 const FILE_NAMES = {
   isAllowed: (name: string): boolean => name !== '' && name !== '__proto__' && !name.includes('\n'),
 };

@@ -12,8 +12,8 @@ export const declaration = defineMutant({
 });
 
 /**
- * Bug: followers reject a prevLogIndex that their snapshot covers, yet their conflict hints can
- * send the leader back to such an index. The leader follows every hint, even a forward one.
+ * Bug: a follower's conflict hint can point inside its snapshot, but the follower then rejects that
+ * prevLogIndex. The leader follows every hint, even one that increases nextIndex.
  */
 const decisions: typeof raftDecisions = {
   ...raftDecisions,

@@ -1,4 +1,4 @@
-/** Proof rows that many rules share. Their text is built only if a violation is reported. */
+/** Helpers that cite events in violation reports. The text is built lazily, only for a report. */
 import type { Evidence } from '../../../kit/monitor.ts';
 import { cite } from '../../../kit/values.ts';
 import type { DeliveredRequest, SentRequest } from './facts/requests.ts';

@@ -1,4 +1,4 @@
-/** A correct program that starts work as early, and sends as much, as the contract allows. */
+/** A correct program that is as eager and sends as many messages as the contract allows. */
 import type { Millis, NodeId } from '#harness';
 import { startWith } from '../../../../../labs/lab2-mapreduce/node.ts';
 import { Coordinator, type Task } from '../../../../../solutions/lab2-mapreduce/coordinator.ts';

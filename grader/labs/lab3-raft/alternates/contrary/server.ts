@@ -23,7 +23,7 @@ const APPLY = 0.3;
 /** How often the idle apply loop polls for committed entries, in ms. */
 const LOOK = 4;
 
-/** The highest commit index and matching index in any message from this term's leader. */
+/** The highest `leaderCommit` received in `term`, and how far our log matches that leader's. */
 type LeaderNews = { readonly term: Term; readonly commit: Index; readonly agreed: Index };
 
 /** Handles requests with random delays, and applies committed entries one at a time. */

@@ -59,7 +59,7 @@ export class Log {
     return new Log({ ...this.cell, entries: [...kept, ...entries.slice(news)] });
   }
 
-  /** Compacts up to a snapshot (§7). Later entries survive only if its last entry matches ours. */
+  /** Discards entries through `index`, or all entries if ours at `index` isn't from `term` (§7). */
   behind(index: Index, term: Term): Log {
     if (index <= this.base) return this;
     const entries = this.termAt(index) === term ? this.cell.entries.slice(index - this.base) : [];

@@ -80,7 +80,7 @@ function backedOff(log: Log, prevLogIndex: Index, reply: AppendEntriesReply): In
   return Math.max(1, Math.min(hint, prevLogIndex));
 }
 
-/** §5.3, §5.4.2: commits the highest index on a majority, if it is from the current term. */
+/** Commits the last entry that a majority has stored, if it is from this term (§5.3, §5.4.2). */
 function matched(server: Server, table: Table, peer: NodeId, index: Index): void {
   table.matched(peer, index);
   const held = table.heldBy(server.majority - 1);

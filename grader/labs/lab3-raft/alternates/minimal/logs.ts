@@ -27,7 +27,7 @@ export function putAll(log: LogCell, prevLogIndex: Index, entries: readonly Entr
   return entries.reduce((all, entry, i) => put(all, prevLogIndex + 1 + i, entry) ?? all, log);
 }
 
-/** Compacts up to a snapshot. Later entries survive only if its last entry matches (Figure 13). */
+/** Drops entries through `index`, or all if the entry there isn't from `term` (Figure 13). */
 export function compact(log: LogCell, index: Index, term: Term): LogCell {
   if (index <= log.lastIncludedIndex) return log;
   const entries =

@@ -18,8 +18,8 @@ function follow(before: State, term: Term, heed: (state: State) => Step): Step {
 }
 
 /**
- * Returns the index that the leader should retry from: just past the end of our log if it is too
- * short, or else just past the commit index, up to which every leader's log matches.
+ * Returns the index that the leader should retry from. If our log is too short, that is just past
+ * its end. Otherwise it is `commitIndex + 1`, because committed entries always match.
  */
 function hint({ log, commitIndex }: State, prevLogIndex: number): number {
   const { index } = end(log);

@@ -43,7 +43,7 @@ export function merged(log: LogCell, prevLogIndex: Index, entries: readonly Entr
   return { ...log, entries: kept.concat(entries.slice(same)) };
 }
 
-/** Compacts up to a snapshot (§7). Later entries survive only if its last entry matches ours. */
+/** Discards entries through `index`, or all entries if ours at `index` isn't from `term` (§7). */
 export function compacted(log: LogCell, { index, term }: Place): LogCell {
   if (index <= log.lastIncludedIndex) return log;
   const agrees = termAt(log, index) === term;

@@ -58,7 +58,7 @@ export class Log {
     }
   }
 
-  /** Discards the entries that a snapshot covers, or all entries if its last one doesn't match. */
+  /** Discards entries through `to`. If the log has no entry matching `to`, discards them all. */
   trim(to: Place): void {
     if (to.index <= this.#base.index) return;
     const agrees = this.termAt(to.index) === to.term;

@@ -21,7 +21,7 @@ const MIN_TIMEOUT: Millis = 150;
  * pre-vote before every election (dissertation §9.6).
  */
 export class FourDesignsServer extends MembershipServer {
-  /** The term of the election that TimeoutNow last asked for. */
+  /** The term of the latest election triggered by TimeoutNow. */
   #transferTerm: Term = 0;
 
   constructor(...[env, servers, machine, options]: Parameters<CreateRaft>) {

@@ -5,7 +5,7 @@ import {
 } from '../../../../../solutions/lab3-raft/raft-decisions.ts';
 import { FourDesignsServer } from './four-designs-server.ts';
 
-/** Starts the `four-designs` variant, or a subclass of it, with some decisions replaced. */
+/** Starts the `four-designs` variant or a subclass, overriding some `raftDecisions` functions. */
 export function startWithDesigns(changes: Partial<Decisions>, Base = FourDesignsServer): Start {
   class Server extends Base {
     override readonly decisions: Decisions = { ...raftDecisions, ...changes };

@@ -1,4 +1,4 @@
-/** Helpers that start the solution to Parts A to D with a mutant's class or decisions. */
+/** Helpers that start the solution (Parts A to D) with a mutant's class or functions swapped in. */
 import { startWith, type Start } from '../../../../../labs/lab3-raft/node.ts';
 import type { Decisions } from '../../../../../solutions/lab3-raft/raft-decisions.ts';
 import type { Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';

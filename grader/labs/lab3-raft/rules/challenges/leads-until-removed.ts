@@ -14,7 +14,10 @@ const RULE = 'leads-until-removed';
 
 type Removal = Proposed & { readonly event: NodeEvent; lastSentAt: Millis };
 
-/** Whether the leader may now stop: it crashed, paused, saw a newer term or applied its removal. */
+/**
+ * Whether `event` is a valid reason to stop leading: a crash, a pause, a newer term, or the leader
+ * applying its own removal.
+ */
 function endsDuty(event: TraceEvent, { index, term }: Removal): boolean {
   if (event.type === 'deliver') return (messageTerm(event.message) ?? 0) > term;
   if (event.type === 'probe' && event.name === 'apply')

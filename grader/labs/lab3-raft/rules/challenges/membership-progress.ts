@@ -30,7 +30,7 @@ const MAX_WAIT_MS: Millis = 1500;
 export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly trail = new ReplicationTrail();
   readonly #configurations: AppliedConfigurations;
-  /** The leader's first refusal of each change that it could have accepted. */
+  /** For each valid membership change that the leader rejected, the first rejection. */
   #refusals = new Map<string, NodeEvent>();
 
   constructor(context: Context, facts: RunFacts, configurations: AppliedConfigurations) {

@@ -39,7 +39,7 @@ const RULES = [
 ] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** How much awake time a leader has to step down after applying its own removal. */
+/** Time allowed to step down after applying one's own removal, excluding pauses and disk waits. */
 const MAX_TIME_AFTER_REMOVAL: Millis = ELECTION_TIMEOUT_MIN;
 
 function watch(context: Context, facts: RunFacts): RunWatcher {
@@ -139,8 +139,8 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   /**
-   * Returns the highest index that the server can know to be committed, from acknowledgments, other
-   * leaders or the snapshot it started with.
+   * Returns an upper bound on the server's commit index. A server can learn of commits from its
+   * followers' acknowledgments, from another leader, or from the snapshot it loaded at startup.
    */
   #committedBound(server: ServerState, configuration: Configuration): Index {
     const { knowledge, diskAtStart } = server;

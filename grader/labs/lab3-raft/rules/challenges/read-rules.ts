@@ -36,7 +36,7 @@ class ReadRules extends Rules<Context> implements Monitor {
   #lastApplied: AppliedEntry | undefined;
   readonly #open = new Map<number, OpenRead>();
   readonly #lives = new Map<NodeId, number>();
-  /** The servers that have applied a proposal they accepted in this term and calm period. */
+  /** Leaders that have accepted and applied a command in the current term, since the last fault. */
   readonly #establishedLeaders = new Map<NodeId, number>();
   readonly #accepted = new Map<NodeId, number>();
   #term = 0;

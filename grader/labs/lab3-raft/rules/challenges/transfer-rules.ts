@@ -38,9 +38,9 @@ type Transfer = {
   readonly at: Millis;
   /** The outgoing leader's term. */
   readonly term: number;
-  /** When each TimeoutNow call without a prompt reply was sent, by call number. */
+  /** The send time of each TimeoutNow, by call number. A prompt reply removes the entry. */
   readonly unanswered: Map<Plain | undefined, Millis>;
-  /** The latest step: the leader's TimeoutNow, or the successor's last request after that. */
+  /** How far the transfer got: the leader's TimeoutNow, then the successor's latest request. */
   stage?: keyof typeof STAGES;
 };
 
@@ -71,7 +71,7 @@ class TransferRules extends Rules<Context> implements Monitor {
   /** The last term that each server has led. */
   readonly #ledTerms = new Map<NodeId, number>();
   #transfer: Transfer | undefined;
-  /** When `transferLeadership` was last called on each server, and the term that it led then. */
+  /** Each server's latest `transferLeadership` call: its time, and the term the server led. */
   readonly #lastRequests = new Map<NodeId, { at: Millis; readonly term: number | undefined }>();
   #calm = false;
 
