@@ -10,7 +10,10 @@ import {
   prove,
 } from './describe.ts';
 
-/** With more uncertain increments than this, only the range of possible sums is checked. */
+/**
+ * An increment is uncertain if the replica may or may not have received it. Up to this many, we try
+ * every subset. Beyond that, we only check that the sum is within the possible range.
+ */
 const MAX_UNCERTAIN = 12;
 
 const amountOf = ({ change }: Write): number => (change.kind === 'increment' ? change.by : 0);
@@ -48,7 +51,10 @@ export function checkSum(check: Check, sum: number): void {
   for (const write of counted) bounds.prove(write.arrived, call);
 }
 
-/** Returns the increment most likely to be missing from the sum, if an omission explains it. */
+/**
+ * Guesses which increment a wrong sum left out. Returns undefined if no missing increment explains
+ * the sum.
+ */
 function findLeftOut(check: Check, sum: number, obligations: ReadonlyMap<Write, Obligation>) {
   const due = [...obligations.keys()];
   const explainsWithout = (write: Write): unknown =>

@@ -19,7 +19,7 @@ export type Check = {
   readonly writes: readonly Write[];
 };
 
-/** The rule that is violated when a write is missing, by the reason the write was required. */
+/** Maps each kind of obligation to the rule that a read violates by not meeting it. */
 export const OBLIGATION_RULES = {
   spread: 'spreads',
   seen: 'session-goes-forward',
@@ -31,9 +31,9 @@ export const writtenValue = ({ change }: Write): string | undefined =>
   change.kind === 'add' || change.kind === 'put' ? change.value : undefined;
 
 /**
- * Checks the values that a read returned. Returns the writes that the result definitely shows,
- * because each is the only possible source of its value.
- * @param forgivesForm whether a value may appear once for each write of that value
+ * Checks the values that a read returned, and returns the writes that the read must have seen. A
+ * write is included if no other write could have produced one of the values.
+ * @param forgivesForm whether to allow duplicates: a value written twice may be listed twice
  */
 export function checkValues(
   check: Check,
@@ -65,7 +65,7 @@ export function checkValues(
   return checkAll();
 }
 
-/** Whether the first write would supersede the second, provided that its replica had the second. */
+/** Whether `superseder` would overwrite or remove `write`, assuming that it had seen `write`. */
 export function wouldSupersede(superseder: Write, write: Write): boolean {
   const [{ change }, text] = [superseder, writtenValue(write)];
   if (superseder === write || text === undefined) return false;

@@ -16,7 +16,10 @@ const CLEAN_FAULTS: ReadonlySet<FaultKind['kind']> = new Set([
 /** Tracks which replicas have been connected for SPREAD_TIME with no other faults. */
 export class Connections {
   readonly #faultsInForce: GossipContext['faultsInForce'];
-  /** Omits replicas that never start, as can happen in a shrunk run: they have no writes. */
+  /**
+   * Whether each replica is running. In a shrunk run, a replica may never start. It is then left
+   * out of this map, which is safe because it has no writes to spread.
+   */
   readonly #isUp = new Map<NodeId, boolean>();
   readonly #groups = new Map<NodeId, readonly NodeId[]>();
   #steadySince: Millis = 0;

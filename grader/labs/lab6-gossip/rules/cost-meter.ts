@@ -7,7 +7,7 @@ import { argumentsOf, type CallArguments } from './calls.ts';
 /** Notes that start and stop traffic counting. Saved failures store them, so don't reword them. */
 export const COUNT_BEGINS = 'from now on, messages and bytes are counted';
 export const COUNT_ENDS = 'the count of messages and bytes ends';
-/** Nothing after this note counts as a cost. */
+/** The meter stops at this trace note, so the final check doesn't add to the costs. */
 export const FINAL_CHECK_BEGINS = 'The final check begins.';
 
 /** Messages and bytes per write, and delays in ms. Costs that weren't measured are omitted. */
@@ -21,11 +21,14 @@ export type GossipCosts = {
 type Add = {
   readonly change: Change & { readonly value: string };
   readonly confirmed: EventOf<'return'>;
-  /** For a timed add, the running replicas that haven't shown it yet. */
+  /** The running replicas on which no read has returned this add yet. Set only for timed adds. */
   readonly waitsFor: Set<NodeId> | undefined;
 };
 
-/** The time from an add until all replicas show it, or until a read that still misses it. */
+/**
+ * How long an add took to become visible on all replicas. If `isShown` is false, the add was still
+ * missing from `read`, so `ms` is only a lower bound.
+ */
 export type Delay = {
   readonly add: Add;
   readonly read: EventOf<'return'>;
@@ -33,7 +36,10 @@ export type Delay = {
   readonly ms: Millis;
 };
 
-/** Measures what adds cost. The story reports the numbers, and the rules check the limits. */
+/**
+ * Measures the network traffic and propagation delay of adds. Used both to report these costs and
+ * to check them against their limits.
+ */
 export class CostMeter {
   readonly traffic = { writes: 0, messages: 0, bytes: 0 };
   /** The delay of each timed add that has reached all replicas. */

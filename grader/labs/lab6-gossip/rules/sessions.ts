@@ -23,7 +23,7 @@ export function continueSession(
   const { session, node } = call;
   const obligations = new Map<Fact, Obligation>(session?.obligations);
   for (const effect of guarantees.causes ? writes : []) {
-    // If the session already depends on this write, it also has the write's dependencies.
+    // Skip writes that the session already depends on: their dependencies were added earlier.
     if (obligations.has(effect.arrived)) continue;
     for (const [fact, { call: learnedIn }] of effect.call.session?.obligations ?? [])
       if (!obligations.has(fact)) obligations.set(fact, { kind: 'cause', call, effect, learnedIn });

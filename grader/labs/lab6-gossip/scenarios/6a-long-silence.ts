@@ -18,7 +18,7 @@ export default defineScenario({
     await story.sleep(drawDuration(dice, 100, 60_000));
     nemesis.isolate(a);
     await story.add(a, 'basket', 'jam');
-    // The isolated replica misses either one write for a long time, or a large number of writes.
+    // Odd seeds test a long partition with one write, and even seeds a shorter one with 150 writes.
     const isLong = seedNumber(story) % 2 === 1;
     for (let i = 1; i <= (isLong ? 1 : 150); i++)
       await story.add(i % 10 === 0 ? c : b, 'wishes', `w${i}`);

@@ -25,7 +25,7 @@ export default defineScenario({
     // Give b more writes than the sessions have seen, to catch tokens that are just a count.
     for (const item of ['tea', 'jam', 'egg']) await story.add(b, 'basket', item);
     if (seedNumber(story) % 2 === 0) await story.restart(b);
-    // The replica need not answer not-yet, because a token may carry the missing write.
+    // We don't require `not-yet` from b, because a program may put the write itself in the token.
     const isStale = !(await story.isShown(b, 'colour', 'mine'));
     await story.read(b, 'colour', 'alice');
     // If b serves other calls in between, the new token must still cover the earlier write.

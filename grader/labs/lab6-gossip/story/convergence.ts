@@ -1,4 +1,4 @@
-/** Reads that give the rules a chance to see whether writes have spread. */
+/** Helpers that read from the replicas, so that the rules can check for convergence. */
 import type { NodeId } from '#harness';
 import { PATIENCE, type GossipStory, type ReadResult } from './gossip-story.ts';
 
@@ -43,7 +43,10 @@ export async function untilConverged(
   }
 }
 
-/** Ends all faults and waits for writes to spread. Stops early only if a final check follows. */
+/**
+ * Ends all faults and waits for writes to spread. If the scenario has a final check, this returns
+ * as soon as the replicas agree. Otherwise, it waits the full 30 s.
+ */
 export async function healAndConverge(story: GossipStory): Promise<void> {
   if (!story.hasFinalCheck) return story.healAndRead();
   story.nemesis.endAllFaults();

@@ -15,8 +15,8 @@ import { reusesKeys } from './setup.ts';
 const mayWrite = (story: GossipStory): boolean => story.step >= 'D' || story.writeCount !== 200;
 
 /**
- * Picks a key to write: a cart, or a key that the scenario has used. Other data types may belong to
- * later steps.
+ * Picks a key for the final check to write: either one that the scenario has used, or a new cart.
+ * It never creates a counter or a register, which the student may not have implemented yet.
  */
 function pickQuery(story: GossipStory): Query {
   const { dice, queries } = story;

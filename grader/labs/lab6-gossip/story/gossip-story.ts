@@ -42,7 +42,7 @@ export class GossipStory extends Story {
   hasCrashed = false;
   /** @internal Every session that has made a call. */
   readonly sessions = new Set<string>();
-  /** @internal Delivers the copies of old messages, if this seed has kept any. */
+  /** @internal Delivers delayed duplicates of earlier messages. Set only on some seeds. */
   deliverLateCopies: (() => void) | undefined;
   /** @internal Whether the final check follows the scenario. */
   readonly hasFinalCheck: boolean;
@@ -122,7 +122,7 @@ export class GossipStory extends Story {
     return this.write(node, { kind: 'increment', key, by }, session);
   }
 
-  /** Makes any change. With `isTimed`, the time it takes to spread counts as a cost. */
+  /** Makes a write of any kind. With `isTimed`, its propagation delay is measured as a cost. */
   async write(
     node: NodeId,
     change: Change,
@@ -138,7 +138,7 @@ export class GossipStory extends Story {
     return answer === 'not-yet' ? answer : 'done';
   }
 
-  /** Reads a key as the type it was last used with, or else as a cart. */
+  /** Reads a key, using the data type from earlier calls. A new key is read as a cart. */
   async read(node: NodeId, key: Key | Query, session?: string): Promise<ReadResult> {
     const query: Query =
       typeof key === 'string' ? (this.#queries.get(key) ?? { type: 'cart', key }) : key;
@@ -171,8 +171,8 @@ export class GossipStory extends Story {
   }
 
   /**
-   * The minimum latency of reads or of writes, whichever is greater. It is 0 if a pause or a slow
-   * disk could explain the latency.
+   * Estimates the call latency of a consistently slow program, from its fastest read or fastest
+   * write, whichever took longer. Returns 0 if a pause or a slow disk could explain the latency.
    */
   get slowCallTime(): Millis {
     const slow = [...this.#answered.values()].filter((one) => one.count > 4 && one.quickest > 50);

@@ -1,4 +1,4 @@
-/** The workload of parts D and E, and its costs. */
+/** Runs the workload for parts D and E, and measures its traffic and delays. */
 import type { LinkDials, Millis, NodeId } from '#harness';
 import type { Costs } from '../../../kit/costs.ts';
 import type { Scenario } from '../../../kit/scenario.ts';
@@ -70,7 +70,10 @@ const TIMED_ADDS = 50;
 const CRASH_BEFORE_ADD = 100;
 const CARTS = 100;
 const ADD_INTERVAL: Millis = 20;
-/** The idle time before the first add and after the last. Traffic counts only in the latter. */
+/**
+ * How long to idle before the first add and after the last one. Traffic is counted during the
+ * second pause, but not the first.
+ */
 const PAUSE: Millis = 2000;
 
 type Item = { readonly node: NodeId; readonly key: string; readonly value: string };
@@ -92,7 +95,7 @@ async function crashBusiest(story: GossipStory, add: (item: Item) => Promise<voi
   await story.sleep(Math.max(0, crashTime - story.now()));
   const bytesOf = (node: NodeId): number => sentBy(node) - (before.get(node) ?? 0);
   const node = replicas.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
-  // The crash is permanent, so the final check must not end it along with the nemesis's faults.
+  // The final check ends the nemesis's faults, so bypass the nemesis to keep this replica down.
   (story.hasFinalCheck ? world : nemesis).beginFault({ kind: 'crash', node });
 }
 

@@ -35,8 +35,8 @@ export async function endBeforeArrival(story: GossipStory, kind: Kind): Promise<
 }
 
 /**
- * Two partitioned replicas write the same value, and a third receives both writes. The first
- * replica then supersedes its own write. The value must remain, so the third must have kept both.
+ * Tests that concurrent writes of the same value are kept distinct. Replicas a and b each write the
+ * value, and c receives both writes. When a supersedes its own write, b's must survive on c.
  */
 export async function endOneOfTwins(story: GossipStory, kind: Kind): Promise<void> {
   const { dice, nemesis } = story;

@@ -7,17 +7,21 @@ import type { Cast, GossipStory } from './gossip-story.ts';
 export type SetupOptions = {
   /** The number of running replicas, if the scenario depends on it. By default, 3 to 5. */
   readonly replicas?: number;
-  /** Set it to false if the scenario needs all of the 200 writes that a run may have. */
+  /**
+   * Whether the setup may make extra writes before the scenario starts. Set it to false if the
+   * scenario itself needs all 200 writes allowed in a run.
+   */
   readonly allowsBacklog?: boolean;
 };
 
 /**
- * How long after a write messages may be copied. The window is short because holding a copy
- * restarts the 30 s deadline, and scenarios wait only slightly longer than 30 s.
+ * Messages are duplicated only for this long after each write. Holding back a duplicate restarts
+ * the 30 s deadline, and scenarios wait only slightly longer than 30 s, so the window must be
+ * short.
  */
 const COPY_WINDOW: Millis = 300;
 
-/** Copies some of the messages that follow a write, for the final check to deliver. */
+/** Duplicates some messages sent just after a write. The final check delivers the duplicates. */
 function copyGossip(story: GossipStory): void {
   const dice = createDice(story.seed, 'late copies');
   let wroteAt = -Infinity;

@@ -43,7 +43,10 @@ function pickFault(dice: Dice, replicas: readonly NodeId[]): FaultKind {
   ]);
 }
 
-/** Injects network faults, faults after each kind of message and save, and late duplicates. */
+/**
+ * Picks random network conditions, injects faults right after the program sends or saves each kind
+ * of data, and delivers delayed duplicates of messages.
+ */
 function injectFaults(story: GossipStory): void {
   const { dice, nemesis, replicas } = story;
   const lossy = { loss: 0.4, duplication: 0.3 };
@@ -78,7 +81,10 @@ function createChangeGenerator(dice: Dice, hasRemoves: boolean): (query: Query) 
   };
 }
 
-/** Partitions a replica for long enough that a program might give up on it or forget a remove. */
+/**
+ * Isolates a replica for up to 70 s, to catch programs that give up on an unreachable peer or
+ * discard tombstones too early.
+ */
 async function runLongPartition(story: GossipStory): Promise<void> {
   const [node = '', ...others] = story.dice.shuffled(story.replicas);
   const lasting = drawDuration(story.dice, 5000, 70_000);
@@ -86,7 +92,10 @@ async function runLongPartition(story: GossipStory): Promise<void> {
   await story.sleep(lasting * story.dice.between(0.8, 1));
 }
 
-/** Ends a swarm that has no final check: heals, calls the sessions, restarts and reads. */
+/**
+ * Finishes a swarm that has no final check. Ends all faults and makes one read per session, then
+ * restarts all replicas and reads every key again.
+ */
 async function endSwarm(
   story: GossipStory,
   queries: readonly Query[],
@@ -147,7 +156,7 @@ export async function runSwarm(story: GossipStory, options: SwarmOptions): Promi
     // Wait for busy replicas, or the whole workload could finish while they are still starting.
     const stall = i % 10 === 1 ? Math.max(...replicas.map((node) => story.busyFor(node))) : 0;
     if (stall > 1000) await story.sleep(stall);
-    // Slow down for slow programs, so that faults outlast calls and clients don't skip visits.
+    // Match the program's speed, or faults would end mid-call and busy clients would miss turns.
     const pace = Math.max(basePace, Math.min(4 * story.slowCallTime, MAX_PACE));
     if (i === longCutAt) await runLongPartition(story);
     await story.sleep(dice.chance(0.1) ? 0 : dice.between(0, pace));

@@ -3,7 +3,10 @@ import { kindOfSave } from '../../../kit/wide/event-kinds.ts';
 import { followRun } from '../../../kit/wide/index.ts';
 import type { GossipStory } from './gossip-story.ts';
 
-/** Caps the crashes: if cells are named after keys or writes, every save looks like a new kind. */
+/**
+ * Limits the total number of crashes. A program may use a new disk cell for each key or write, and
+ * then every save would look like a new kind and trigger a crash.
+ */
 const MAX_CRASHES = 40;
 
 /**

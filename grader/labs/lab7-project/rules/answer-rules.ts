@@ -47,7 +47,7 @@ export class AnswerRules implements Monitor {
     this.#open.delete(event.call);
     call.answered = event;
     call.end = this.#events++;
-    // A put can take effect just before it returns, so its return alone can't violate a rule.
+    // Skip puts: a put can always be linearized just before it returns.
     if (event.method !== 'put') this.#judge(call, event.value);
   }
 

@@ -9,7 +9,7 @@ const WHO_WAS_BEHIND =
   'know about the first?';
 const WHAT_WAS_SAVED = 'If a server restarted, what had it saved, and what did it load?';
 
-/** The protocol is the student's choice, so no question or note assumes quorums or a leader. */
+/** Students choose their own protocol, so these texts must not assume quorums or a leader. */
 export const ruleTexts: readonly Rule[] = [
   {
     id: 'no-throw',

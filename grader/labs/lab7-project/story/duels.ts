@@ -115,7 +115,8 @@ export async function healAndRead(
 
 /** Starts the servers and runs the duels. `faults` defaults to all that the program claims. */
 export async function runDuels(client: Client, faults?: readonly Fault[]): Promise<void> {
-  // Four servers catch quorums of exactly half, and five catch replies that are counted twice.
+  // Clusters of four expose programs that treat half of the servers as a quorum. Clusters of five
+  // expose programs that count a duplicate reply twice.
   await runDuelsOn(client, await client.startServers(client.story.dice.pick([3, 4, 5, 5])), faults);
 }
 

@@ -78,7 +78,10 @@ async function awaitOpenCalls(story: ProjectStory, except: readonly NodeId[] = [
   while (!(await story.until(haveReturned, 11 * ANSWER_TIME))) story.world.declareCalm();
 }
 
-/** Partitions off a minority, or kills it if the step or the claim excludes partitions. */
+/**
+ * Leaves only a bare majority connected. Uses a partition if the step covers partitions and the
+ * program claims to survive them, and otherwise kills the other servers.
+ */
 function removeMinority(story: ProjectStory): BareMajority | undefined {
   if (story.mayInject('partition')) return keepBareMajority(story, [story.servers]);
   const majority = Math.floor(story.servers.length / 2) + 1;

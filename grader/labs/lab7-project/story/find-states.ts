@@ -26,7 +26,9 @@ function describeOverwrite({ event, cellsBefore }: LinkedEvent, value: string): 
   return `saves ${Object.keys(event.cells).join(', ')}`;
 }
 
-/** Shows every server's restarts, since even one that answered no call may have lost the value. */
+/**
+ * Shows restarts on all servers, since the value may have been lost on one that no client called.
+ */
 const RESTART: InvolvedState = {
   caption: 'only its disk survives',
   describeChange: ({ event }) =>

@@ -1,7 +1,7 @@
 /** The cost per call of four well-known protocols. A test checks each figure against a real run. */
 import type { Costs } from '../../../kit/costs.ts';
 
-/** The first three are the reference solution's. The last is alternates/primary-backup. */
+/** The first three rows are measured on the solution, and the last on alternates/primary-backup. */
 const PROTOCOLS = [
   { protocol: 'ABD', part: 'A', unclaimed: [], messages: 16, delay: 41 },
   { protocol: 'Paxos', part: 'B', unclaimed: [], messages: 20, delay: 44 },

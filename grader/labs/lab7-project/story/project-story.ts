@@ -47,9 +47,9 @@ export class ProjectStory extends Story {
   workload: Workload = 'register';
   /** @internal How many calls have been made. */
   callCount = 0;
-  /** @internal Every key that was used, and whether it hasn't been read since its last write. */
+  /** @internal The keys used so far. `isUnread` means that no read has followed the last write. */
   readonly keys = new Map<Key, { readonly calls: number; readonly isUnread: boolean }>();
-  /** @internal Delivers the copies of old messages, if this seed has kept any. */
+  /** @internal Delivers delayed duplicates of earlier messages. Set only on some seeds. */
   deliverLateCopies: (() => void) | undefined;
   /** @internal Whether the final check follows the scenario. */
   readonly hasFinalCheck: boolean;
@@ -82,7 +82,10 @@ export class ProjectStory extends Story {
     });
   }
 
-  /** Starts 3 to 5 servers. With `need`, programs that lack those claims count as not started. */
+  /**
+   * Starts 3 to 5 servers. If the program doesn't claim the faults in `setup.need`, the step is
+   * graded as "not started".
+   */
   async startServers(workload: Workload, count: number, setup: ServerSetup = {}): Promise<Cast> {
     if (!['register', 'consensus', 'store'].includes(workload))
       throw new TypeError("the workload is 'register', 'consensus' or 'store'");
@@ -203,8 +206,8 @@ export class ProjectStory extends Story {
   }
 
   /**
-   * Waits for all pending calls. Times out just after the longest deadline, which applies when a
-   * clock has run slowly.
+   * Waits for all pending calls. The timeout is just over ten times the usual deadline, since a
+   * call may take that long after a clock has run slowly.
    */
   settle(except: readonly NodeId[] = []): Promise<boolean> {
     const isSettled = (): boolean => [...this.#open.values()].every((id) => except.includes(id));

@@ -71,7 +71,10 @@ async function writeOftenToOneKey(client: Client): Promise<void> {
   }
 }
 
-/** Makes many concurrent calls. At this load, the deadline starts only when progress stops. */
+/**
+ * Makes many concurrent calls. A correct program may need a long time for this many, so the
+ * deadline starts only once answers stop arriving.
+ */
 async function openManyCalls(client: Client): Promise<void> {
   const { story } = client;
   const { dice, servers } = story;

@@ -20,8 +20,9 @@ const hasBacklog = (story: ProjectStory): boolean =>
   story.variesSetup && seedNumber(story) % (story.mayInject('restart') ? 17 : 37) === 11;
 
 /**
- * Writes to make before the first fault. Only the final check reads their keys, so no later write
- * can hide their loss. Steps with restarts use edge-case strings, which test the disk format.
+ * Returns extra key-value pairs to write before the first fault. The scenario never overwrites
+ * these keys, so the final check notices if one is lost. Steps with restarts use edge-case strings,
+ * to test the program's disk format.
  */
 export function varyBacklog(story: ProjectStory): (readonly [Key, Text])[] {
   if (!hasBacklog(story)) return [];
@@ -34,12 +35,13 @@ export function varyBacklog(story: ProjectStory): (readonly [Key, Text])[] {
   );
 }
 
-/** On some seeds, copies a sample of all messages, for the final check to deliver. */
+/** On some seeds, duplicates random messages. The final check delivers the duplicates. */
 export function varyLateCopies(story: ProjectStory): void {
   if (!story.hasFinalCheck || !story.mayInject('loss') || !isOneSeedIn(story, 'late copies', 7))
     return;
   const dice = createDice(story.seed, 'late copies');
-  // Holding a copy is a fault, which would cancel the deadlines of a fault-free period.
+  // Don't duplicate messages during a fault-free period. That would count as a fault and cancel the
+  // deadlines of pending calls.
   let isCalm = false;
   story.world.observe((event) => {
     isCalm = event.type === 'calm' || (isCalm && !isDisturbance(event, ['cut', 'recovery']));
@@ -54,13 +56,17 @@ export const endsWithBareMajority = (story: ProjectStory): boolean =>
   (story.mayInject('death') || story.mayInject('partition')) &&
   isOneSeedIn(story, 'bare majority', 2);
 
-/** Whether a swarm stops at a random moment, which leaves unfinished calls to the bare majority. */
+/**
+ * Whether to stop the swarm at a random moment, so that a bare majority has to finish the pending
+ * calls during the final check.
+ */
 export const endsAbruptly = (story: ProjectStory): boolean =>
   endsWithBareMajority(story) && isOneSeedIn(story, 'abrupt end', 2);
 
 /**
- * Whether the final check calls every server instead of at least three, and reads its write back.
- * Most runs have only about ten calls, so doing this on every seed would slow grading noticeably.
+ * Whether to run the longer final check, which calls every server and reads back its own write. The
+ * short one may call only three servers. Most runs have only about ten calls, so using the longer
+ * check on every seed would slow grading noticeably.
  */
 export const endsThoroughly = (story: ProjectStory): boolean =>
   story.vary('thorough end', [true, false, false, false]);
@@ -68,7 +74,7 @@ export const endsThoroughly = (story: ProjectStory): boolean =>
 export const endsOnSlowNetwork = (story: ProjectStory): boolean =>
   isOneSeedIn(story, 'slow network', 7);
 
-/** More calls than this may have triggered a snapshot, which only a restart loads. */
+/** After this many calls the program may have saved a snapshot, so restart it to test recovery. */
 const LONG_RUN = 50;
 
 /** Whether the final check restarts all servers, and reads every key a second time. */

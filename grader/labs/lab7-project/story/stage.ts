@@ -53,7 +53,7 @@ export class Stage {
     return members;
   }
 
-  /** Waits until a message is intercepted, and others sent with it have had time to arrive. */
+  /** Waits until a message is intercepted, then lets the rest of the same broadcast arrive. */
   async untilIntercepted(intervention: Intervention): Promise<void> {
     await this.story.waitUntil(() => intervention.count > 0, ANSWER_TIME);
     await this.story.sleep(8);

@@ -12,7 +12,7 @@ type Position = {
   /** The number of decisions so far. */
   readonly height: number;
   readonly decided: string | null;
-  /** Our stance on the next decision, or null if we haven't joined it yet. */
+  /** Our estimate and vote for the next decision, or null if we aren't taking part yet. */
   readonly stance: Stance | null;
 };
 export type Gossip = { readonly kind: 'Gossip'; readonly key: Key; readonly position: Position };
@@ -45,7 +45,7 @@ export class Chain {
   receive(theirs: Position, from: NodeId): void {
     const { height, stance } = theirs;
     if (height < this.position.height) {
-      // Help the sender catch up. If we have a stance, we are already rebroadcasting.
+      // The sender is behind, so send it our state, unless we're already rebroadcasting it.
       if (!this.position.stance) this.cluster.env.net.send(from, this.gossip());
       return;
     }

@@ -1,4 +1,4 @@
-/** The value agreed on for a key: its contents, and a receipt for each server's latest batch. */
+/** The replicated state of one key: its value, and a receipt for each server's latest batch. */
 import type { Text, Value } from '../../../../../labs/lab7-project/types.ts';
 
 export type Operation =

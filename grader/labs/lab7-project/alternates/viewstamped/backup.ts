@@ -4,7 +4,7 @@ import type { Replica, Role } from './replica.ts';
 
 export class Backup implements Role {
   private readonly replica: Replica;
-  /** A prefix of the primary's log. It replaces our log from an older view only once complete. */
+  /** The part of the primary's log received so far. We keep our old log until this is complete. */
   private copy: readonly Entry[];
 
   constructor(replica: Replica) {

@@ -67,7 +67,8 @@ export async function replaceFollower({ story, client, cast }: Stage): Promise<v
   const others = cast.filter((node) => node !== leader && node !== follower);
   nemesis.beginFault({ kind: 'one-way', from: [follower], to: others });
   nemesis.delay({ from: follower, to: leader }, dice.between(85, 100));
-  // Keep a reply from the follower in flight at all times, including when it is replaced.
+  // Keep writing, so that a reply from the follower is in flight if the program replaces that
+  // server.
   for (let i = 0; i < 20 && !story.isBusy(leader); i++)
     await story.waitFor(client.overwrite(leader, `k${i}`), 2000);
   await story.sleep(500);
@@ -76,8 +77,8 @@ export async function replaceFollower({ story, client, cast }: Stage): Promise<v
 }
 
 /**
- * Kills a minority during several writes on one of its servers. An earlier write's messages are
- * dropped, but a later one is sent, which can leave a gap in a log.
+ * Starts several writes on one server, then kills a minority that includes that server. One write's
+ * messages are dropped while a later write's are sent, which can leave a gap in a log.
  */
 export async function dieWithOpenCalls(stage: Stage): Promise<void> {
   const { story, client, cast } = stage;

@@ -41,8 +41,8 @@ export async function readHalfDoneWrite(stage: Stage): Promise<void> {
 }
 
 /**
- * A partial write repeats an old value, so the first read's quorum agrees on the value even though
- * its servers hold different writes.
+ * Writes A, then B, and then A again, but the last write reaches only one server. A read's quorum
+ * then sees A everywhere, even though the copies come from different writes.
  */
 export async function repeatOldValue(stage: Stage): Promise<void> {
   const { story, client, cast, majority } = stage;
@@ -57,7 +57,8 @@ export async function repeatOldValue(stage: Stage): Promise<void> {
 }
 
 /**
- * Two servers each leave a partial write. A third completes the first without seeing the second.
+ * Two servers each start a write that reaches no other server. A third server then reads from a
+ * majority that has only the older write, which may complete that write.
  */
 export async function finishOlderWrite(stage: Stage): Promise<void> {
   const { story, client } = stage;

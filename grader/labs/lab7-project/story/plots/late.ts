@@ -4,7 +4,10 @@ import { ANSWER_TIME } from '../../../../../labs/lab7-project/types.ts';
 import { OVER_128 } from '../../../../kit/wide/index.ts';
 import { carries, KEY, type Stage } from '../stage.ts';
 
-/** Stalls two writes in majorities that overlap in one server, then resumes the older one first. */
+/**
+ * Starts two writes, on two overlapping majorities, and holds back their messages. The older
+ * write's messages are released first.
+ */
 export async function overtakeWrite(stage: Stage): Promise<void> {
   const { story, client, cast, majority } = stage;
   const sides = [cast.slice(0, majority), cast.slice(-majority).toReversed()];

@@ -8,7 +8,7 @@ import type { Dice } from '#harness';
 export type Move = 'cut' | 'restart' | 'release' | 'call';
 
 export type FaultProfile = {
-  /** Randomly decides whether to make a move. Some kinds of event trigger it much more often. */
+  /** Randomly decides whether an event triggers `move`. The chance depends on the event's kind. */
   readonly makes: (move: Move, kind: string) => boolean;
   /** The chance of a restart when a turn is interrupted. Between turns, it is a third of this. */
   readonly restarts: number;
@@ -22,7 +22,10 @@ export type FaultProfile = {
 
 export function pickFaultProfile(dice: Dice, hasRestarts: boolean): FaultProfile {
   const often = dice.pick([0, 0, 0.08, 0.2]);
-  /** For each move, its base probability and the fraction of event kinds that get a high one. */
+  /**
+   * `usual` is the chance that an event triggers the move. A random fraction of the event kinds,
+   * given by `weak`, use a much higher chance instead.
+   */
   const odds: Record<Move, readonly [usual: number, weak: number]> = {
     cut: often > 0 ? [often, 0] : [0.02, 0.2],
     restart: hasRestarts ? [dice.pick([0, 0.04]), dice.pick([0, 0.2])] : [0, 0],

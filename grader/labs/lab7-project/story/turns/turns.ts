@@ -110,8 +110,8 @@ class Turns {
   }
 
   /**
-   * May inject a fault or a call when a server sends or saves. In each turn, a kind of message
-   * triggers this only once, and a kind of save once per server.
+   * May inject a fault or a call when a server sends or saves. Within a turn, it reacts only to the
+   * first message of each kind, and to each server's first save of each kind.
    */
   #onSendOrSave(node: NodeId, form: string, isSave = false): void {
     const [story, dice, profile] = [this.#story, this.#dice, this.#profile];
@@ -135,8 +135,8 @@ class Turns {
   }
 
   /**
-   * Ends the turn. The server's current sends reach none, some or all of the group, and all later
-   * messages are blocked.
+   * Interrupts the turn. Messages that `node` is sending at this instant reach a random subset of
+   * the group, and all later messages are blocked.
    */
   #cut(node: NodeId): void {
     const [story, now, share] = [this.#story, this.#story.now(), this.#dice.pick([0, 0, 0.5, 1])];
