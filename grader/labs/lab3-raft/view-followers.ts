@@ -10,7 +10,7 @@ import { parseReply, parseRequest } from './story/wire.ts';
 type Follower = {
   /** The highest index that the follower has acknowledged. */
   readonly matchIndex: Index;
-  /** The first index that the leader sends to this follower. */
+  /** The index of the next entry to send to this follower. */
   readonly nextIndex: Index;
   /** Pending requests that would advance `matchIndex`, each with the last index it covers. */
   readonly open: readonly (readonly [call: number, end: Index])[];

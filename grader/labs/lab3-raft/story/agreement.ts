@@ -35,7 +35,10 @@ export async function agreeAfterCalm(story: RaftStory): Promise<void> {
   if (accepted) await story.until(() => story.isApplied(accepted.command), 2000);
 }
 
-/** Records a witness once all servers have applied `index`, even during the final check. */
+/**
+ * Records the witness `name` once all servers have applied `index`. Keeps watching after it
+ * returns, so this can happen as late as the final check.
+ */
 export function witnessApplied(story: RaftStory, name: string, index: number): void {
   const check = (): void => story.witness(name, story.isApplied(index, story.serverIds));
   check();

@@ -3,7 +3,7 @@ import type { NodeConfig } from '../../../../labs/lab3-raft/node.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 import { createServiceProbes } from './service-probes.ts';
 
-/** The part of a server's config that a scenario sets. The grader adds the two probes. */
+/** The server options that a scenario sets. The grader supplies `applied` and `restored`. */
 export type NodeOptions = Omit<NodeConfig, 'applied' | 'restored'>;
 
 /** Returns the boot function for a Raft server. `role` holds its `NodeOptions`. */

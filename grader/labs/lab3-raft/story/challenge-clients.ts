@@ -11,8 +11,9 @@ export type AskServer = (id: NodeId) => void;
 type ClientOptions = { readonly for: Millis; readonly gap: Millis };
 
 /**
- * Calls `ask` at random intervals, mostly for the leader but also for former leaders and followers.
- * Some new leaders also get a request right after their election.
+ * Calls `ask` at random intervals to send a request to a server. The target is usually the leader,
+ * and sometimes a former leader or a follower. Some new leaders also get a request right after
+ * their election.
  */
 function startAsking(
   story: RaftStory,

@@ -1,4 +1,4 @@
-/** A chase injects faults in reaction to the cluster's elections, saves and messages. */
+/** Reactive fault injection (a "chase"): elections, saves and messages trigger the faults. */
 import type { Dice, FaultKind, Millis, NodeId } from '#harness';
 import {
   drawDuration,
@@ -53,7 +53,8 @@ function cutOffLeader(story: RaftStory, run: RunFollower, node: NodeId, options:
   ]);
   run.after(lasting - 1, () => options.onCutOff?.(node));
   if (fault !== 'late') return void nemesis.beginFault(fault, { for: lasting });
-  // Deliver the leader's last requests, but hold the replies until it may have been replaced.
+  // Let the leader's last requests through, but delay the replies. By the time they arrive, the
+  // cluster may have a new leader.
   const replies = nemesis.hold({ from: others, to: side });
   run.soon(60, () => nemesis.beginFault(mute, { for: lasting }));
   run.after(lasting, () => {
@@ -101,7 +102,10 @@ async function disruptElection(story: RaftStory, crashes: boolean): Promise<void
   await story.sleep(20);
 }
 
-/** Runs one round of a chase and returns its dice. Adds each term that had a leader to `led`. */
+/**
+ * Runs one round of fault injection, and returns the round's random number generator. Adds each
+ * term that had a leader to `led`.
+ */
 async function chaseOnce(
   story: RaftStory,
   options: ChaseOptions,

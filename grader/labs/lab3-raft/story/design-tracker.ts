@@ -2,7 +2,10 @@ import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { isFields } from '../../../kit/values.ts';
 import { messageTerm, parsePreVote, parseReply, parseRequest } from './wire.ts';
 
-/** A server that is still in its old term this long after a RequestVote has ignored it. */
+/**
+ * If a server hasn't adopted a RequestVote's term within this time, we assume that it ignored the
+ * request.
+ */
 const MAX_TIME_TO_ADOPT: Millis = 40;
 
 type VoteRequest = { readonly call: number; readonly term: number; readonly at: Millis };
@@ -10,11 +13,14 @@ type VoteRequest = { readonly call: number; readonly term: number; readonly at: 
 const containsNoOp = (entries: unknown): boolean =>
   Array.isArray(entries) && entries.some((entry) => isFields(entry) && entry['command'] === null);
 
-/** Detects a program's optional designs from its messages, so that scenarios can adapt to them. */
+/**
+ * Watches a program's messages to detect optional Raft features (no-op entries, leader stickiness
+ * and pre-vote), so that scenarios can adapt to them.
+ */
 export class DesignTracker {
   /** A leader has sent an entry whose command is null. */
   hasNoOps = false;
-  /** A server has ignored the newer term of a RequestVote. */
+  /** Whether any server has ignored a RequestVote with a newer term (leader stickiness). */
   isSticky = false;
   /** The number of PreVote requests so far. */
   preVotes = 0;

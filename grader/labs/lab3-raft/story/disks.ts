@@ -26,8 +26,8 @@ export function hasCommandOnDisk(story: RaftStory, id: NodeId, command: string):
 }
 
 /**
- * Proposes a new command to the first of `holders`, and returns the command. Drops messages that
- * match `lost` until all holders have saved it.
+ * Proposes a new command to `holders[0]`, and returns it. Messages that match `lost` are dropped
+ * until every server in `holders` has saved the command.
  */
 export async function proposeOnlyTo(
   story: RaftStory,

@@ -15,7 +15,7 @@ import type { RaftStory } from './raft-story.ts';
 import { repeatRequests, survivesRestart, varyLastDisturbance } from './setup.ts';
 
 const MAX_WAIT: Millis = 40_000;
-/** Time for delayed messages to arrive, and for a leader that was cut off to find out. */
+/** Time for delayed messages to arrive, and for a stale leader to learn that it was replaced. */
 const SETTLING_TIME: Millis = 300;
 const CATCH_UP_TIME: Millis = 2000;
 /** Longer than the `read-ends` rule's time limit for a read. */
@@ -30,8 +30,8 @@ export async function runFinalCheck(story: RaftStory, scenario: Scenario): Promi
   const isTimerSeed = scenario.shape === 'swarm' && seedNumber(story) % 5 === 4;
   const hasPuppets = story.members().length > story.serverIds.length; // Puppets are silent now.
   if ((isTimerSeed || hasPuppets) && step >= 'A3') await checkTimers(story);
-  // Steps A2 and D1 skip the bare majority check. Rejoining afterward requires step A3, and also
-  // step D2 if the leader compacts its log.
+  // Skip the bare majority check in steps A2 and D1, where the isolated servers couldn't rejoin
+  // afterward. Rejoining needs step A3, and also step D2 if the leader compacts its log.
   if (endsWithBareMajority(story, scenario) && step !== 'A2' && step !== 'D1')
     await checkBareMajority(story, scenario);
   else await checkAgreement(story, scenario, SETTLING_TIME);
@@ -39,7 +39,10 @@ export async function runFinalCheck(story: RaftStory, scenario: Scenario): Promi
   if (story.now() < readsEndAt) await story.sleep(readsEndAt - story.now());
 }
 
-/** Ends all faults, except crashes and isolations that only a later step can recover from. */
+/**
+ * Ends all faults. Crashed or isolated servers stay that way if the program isn't yet expected to
+ * handle a restart or a reconnection at this step.
+ */
 function stopFaults({ world, nemesis }: RaftStory, step: string): void {
   for (const fault of world.faultsInForce)
     if (fault.kind === 'crash' ? !survivesRestart(step) : fault.kind === 'isolate' && step < 'A3')
@@ -57,8 +60,8 @@ function findAvailable(story: RaftStory): NodeId[] {
 }
 
 /**
- * Isolates all servers until each has sent a request. This exposes a stopped timer, which an
- * incoming message might otherwise restart.
+ * Isolates all servers until each has sent a request. This catches a server whose timer has
+ * stopped. Without the isolation, an incoming message could restart the timer and hide the bug.
  */
 async function checkTimers(story: RaftStory): Promise<void> {
   const { world } = story;
@@ -84,7 +87,10 @@ async function checkBareMajority(story: RaftStory, scenario: Scenario): Promise<
   await checkAgreement(story, scenario);
 }
 
-/** Retries with each new leader until the available servers have done what the step requires. */
+/**
+ * Waits for a leader and, from step B2 on, has it replicate a command to the available servers.
+ * Starts over if the leader changes.
+ */
 async function checkAgreement(story: RaftStory, scenario: Scenario, settle = 0): Promise<void> {
   const step = lastStepOf(scenario);
   const deadline = story.now() + MAX_WAIT;

@@ -22,7 +22,7 @@ function describeRequest({ method, args }: RequestBody, name: string = method): 
   }
 }
 
-/** A negative value also means "no hint". */
+/** Whether a conflict hint is set. Some programs send -1 instead of omitting the field. */
 const isHint = (value: number | undefined): boolean => value !== undefined && value >= 0;
 
 function describeReply({ method, reply }: ReplyBody): string {

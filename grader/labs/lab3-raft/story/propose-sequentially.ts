@@ -1,7 +1,7 @@
 import type { Millis } from '#harness';
 import type { RaftStory } from './raft-story.ts';
 
-/** Longer than the rules allow a healthy cluster to take, so that a rule reports the failure. */
+/** Longer than the rules' deadline for applying a command, so that a rule fails first. */
 const APPLY_TIMEOUT: Millis = 1600;
 
 /**

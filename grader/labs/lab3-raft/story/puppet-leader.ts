@@ -1,7 +1,6 @@
 /**
- * A leader scripted by the scenario. It sends only messages that a correct leader could send,
- * provided that a server with its term and log could have been elected. The scenario must ensure
- * that.
+ * A leader scripted by the scenario. It sends only messages that a correct leader could send, as
+ * long as the scenario gives it a term and a log with which it could have won an election.
  */
 import type { Millis, NodeId } from '#harness';
 import type {
@@ -69,7 +68,7 @@ export class PuppetLeader {
     this.#story.puppet(this.id).sendRequest('n1', 'AppendEntries', args, after);
   }
 
-  /** Whether the terms in n1's saved log are exactly the first `upTo` terms of this log. */
+  /** Whether n1's saved log equals this leader's first `upTo` entries, comparing only terms. */
   isFollowed(upTo: Index = this.log.length): boolean {
     return String(logTermsOnDisk(this.#story)) === String(this.log.slice(0, upTo));
   }

@@ -14,7 +14,7 @@ export class ServiceTracker {
   /** The index at which each command was first applied, to tell whether a snapshot includes it. */
   readonly #indexes = new Map<string, Index>();
   #changed: { index: Index; servers?: readonly NodeId[] } = { index: 0 };
-  /** Commands that look like configurations are ordinary commands unless this is true. */
+  /** Whether membership changes are enabled. If not, no command is treated as a configuration. */
   #hasMembership = false;
 
   constructor(world: World) {

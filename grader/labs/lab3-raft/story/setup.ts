@@ -19,9 +19,10 @@ export type LastDisturbance = 'none' | 'late repeats' | 'restart' | 'snapshot an
 export const survivesRestart = (step: string): boolean =>
   step === 'A4' || step.startsWith('C') || step >= 'D3';
 
-/** Picks the fault that the final check injects into a recovered cluster before rechecking it. */
+/** Picks one last fault for the final check to inject after the cluster has recovered. */
 export function varyLastDisturbance(story: RaftStory, scenario: Scenario): LastDisturbance {
-  // Skip randomized scenarios: this fault would displace their own restarts and late duplicates.
+  // Skip randomized scenarios. They inject their own restarts and late duplicates, and this fault
+  // would interfere with those.
   if (scenario.shape === 'swarm') return 'none';
   const step = lastStepOf(scenario);
   const pick = story.vary<LastDisturbance>('last disturbance', [

@@ -60,7 +60,7 @@ export class SnapshotSender {
     return this.#story.puppet(LEADER).appendEntries(to, this.#appendArgs(prev, last, commit));
   }
 
-  /** Obtains a real snapshot at `index` by having n2 apply n3's log up to there and take one. */
+  /** Gets a real snapshot from the program: n2 applies the log up to `index`, then takes one. */
   async takeSnapshotAt(index: Index): Promise<Snapshot | undefined> {
     await this.append('n2', 0, this.#entries.length, 0);
     await this.append('n2', this.#entries.length, this.#entries.length, index);

@@ -16,10 +16,10 @@ import { lastPositionOnDisk, snapshotIndexOnDisk } from './disks.ts';
 import { SLOW_CLOCK_RATE, type RaftStory } from './raft-story.ts';
 import { parseReply } from './wire.ts';
 
-/** Allows three maximum election timeouts, since the first attempt may use an outdated term. */
+/** Long enough for three election attempts, since the first may use an outdated term. */
 const MAX_ELECTION_MS: Millis = 3100;
 const MAX_MOVE_MS: Millis = 600;
-/** The event after which a disk may have a new snapshot but still the old log. */
+/** A crash right after this event may leave the new snapshot on disk with the old log. */
 const BETWEEN_TWO_SAVES = 'durable snapshot';
 
 /** Applies one kind of fault to a changing set of servers. */
@@ -92,7 +92,8 @@ class Walk {
     const [story, dice] = [this.#story, this.#dice];
     const canWin = (id: NodeId): boolean => this.#findVoters(id).length + 1 >= this.#majority;
     const eligible = story.serverIds.filter(canWin);
-    // Prefer a winner whose log is behind another server's, leaving that server with a stale tail.
+    // Prefer a candidate whose log isn't the most up to date. If it wins, another server is left
+    // with stale entries at the end of its log.
     const behind = eligible.filter(
       (id) => this.#findVoters(id).length + 1 < story.serverIds.length,
     );
@@ -104,7 +105,10 @@ class Walk {
       this.leaders.push(candidate);
   }
 
-  /** Lets `candidate` campaign alone. The others can only reply, so they replicate nothing. */
+  /**
+   * Lets only `candidate` run for election. The other servers can reply, but their own requests are
+   * blocked, so they can't replicate entries in the meantime.
+   */
   async #campaign(candidate: NodeId, isOver: () => boolean): Promise<boolean> {
     const from = this.#story.otherServers(candidate);
     this.#slowed.limitTo(from);
@@ -156,7 +160,8 @@ class Walk {
       !story.isLeader(leader) || this.#crashed.length > firstCrash || (held?.count ?? 0) > 0;
     await story.until(() => isCutShort() || (!held && isDone()), MAX_MOVE_MS);
     held?.lift();
-    // Let a restarted follower campaign, which exposes its recovered log before it is repaired.
+    // Let a restarted follower start an election. Its vote requests reveal the log that it
+    // recovered from disk, before the leader can repair any damage.
     const victim = this.#crashed[firstCrash];
     if (victim === undefined || victim === leader || dice.chance(0.3)) return;
     const term = story.highestTerm();
@@ -176,7 +181,10 @@ class Walk {
     return held;
   }
 
-  /** Connects a former leader to one server and proposes to it. It may think it still leads. */
+  /**
+   * Proposes commands to a former leader, which may not know that it was replaced. Only one other
+   * server is connected to it.
+   */
   async proposeToFormerLeader(leader: NodeId): Promise<void> {
     const [story, dice] = [this.#story, this.#dice];
     const former = this.leaders.findLast((id) => id !== leader) ?? leader;
@@ -224,8 +232,8 @@ export async function walkCluster(
   { snapshots }: { readonly snapshots: boolean },
 ): Promise<number> {
   const { dice } = story;
-  // Some runs also take snapshots from within `apply`, since those can end at an entry from an
-  // older term.
+  // In some runs, the service also takes snapshots from within `apply`. Such a snapshot can end at
+  // an entry from an older term.
   const options = snapshots && dice.chance(0.3) ? { snapshotEvery: dice.integer(1, 4) } : {};
   const servers = story.startServers(dice.pick(SIZES), options);
   const walk = new Walk(story);
@@ -242,7 +250,8 @@ export async function walkCluster(
       if (dice.chance(0.15)) await walk.restart([dice.pick(followers)]);
       if (dice.chance(0.1)) await walk.proposeToFormerLeader(leader);
     }
-    // In the last term, always replicate to all followers, while saves can still trigger crashes.
+    // Always replicate to all followers in the last term, so that they catch up while crashes are
+    // still being injected.
     const isLast = terms === 1;
     if (isLast || dice.chance(0.35)) {
       if (snapshots && dice.chance(0.4)) await walk.takeSnapshots([leader]);

@@ -9,7 +9,7 @@ export const declaration = defineMutant({
   rule: 'one-name-per-clerk',
 });
 
-/** One session per machine, until it restarts. */
+/** All clerks on a machine share one session, which lasts until the machine restarts. */
 const sessions = new WeakMap<ClerkEnv, Session>();
 
 class Mutant extends KvClerk {

@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends ReadIndexServer {
-  // Using `super` excludes this mutant from `npm run fix`, whose clerks have no sessions.
+  // Calling `super` keeps this mutant out of `npm run fix`, where clerks don't use sessions.
   protected override async readCopy(key: Key): Promise<ClientRequestReply> {
     return super.read(key);
   }

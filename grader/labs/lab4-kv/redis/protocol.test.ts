@@ -28,7 +28,7 @@ const cuts = fc.array(fc.nat());
 test('commands parse the same however the stream is chunked', () => {
   fc.assert(
     fc.property(commands, cuts, (sent, at) => {
-      // A command is encoded like a reply that is an array of strings.
+      // Commands and array replies have the same wire format, so `encodeReply` works for both.
       const text = Buffer.from(sent.map((one) => encodeReply(one)).join(''), 'latin1');
       expect(readAll(cut(text, at))).toEqual(sent);
     }),

@@ -69,7 +69,7 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
     for (const node of clients) this.start(node).probe(node, 'clerks', 2);
   }
 
-  /** The rules that were broken, in the order of the rule book. */
+  /** The IDs of the violated rules, in the order in which the rules are defined. */
   get brokenRules(): readonly string[] {
     const broken = new Set(this.violations.map(({ rule }) => rule));
     return this.#ruleBook.rules.map(({ id }) => id).filter((id) => broken.has(id));

@@ -2,8 +2,8 @@ import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from '../../mutants/shared/start-with.ts';
 
 /**
- * A candidate votes for itself in memory, and waits 2 ms before saving that and requesting votes.
- * Meanwhile it rejects other candidates in its term, for no externally visible reason.
+ * A candidate votes for itself in memory, then waits 2 ms before it saves the vote and campaigns.
+ * During the wait, it rejects rival candidates because of a vote that the grader can't see yet.
  */
 class Variant extends RaftServer {
   #undecided = 0;
@@ -32,7 +32,7 @@ class Variant extends RaftServer {
     });
   }
 
-  /** Resumes normal saving if a leader appears in the term that hasn't been saved yet. */
+  /** Stops deferring saves if another server wins this term during the wait. */
   protected override acceptsLeader(term: number): boolean {
     if (term === this.#undecided) this.#undecided = 0;
     return super.acceptsLeader(term);

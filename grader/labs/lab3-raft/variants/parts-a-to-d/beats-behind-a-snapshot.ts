@@ -6,7 +6,10 @@ import { startWithLeader } from '../../mutants/shared/start-with.ts';
 /** Milliseconds to wait for a reply before resending a snapshot. */
 const PATIENCE = 400;
 
-/** While a snapshot is in flight, sends heartbeats at its last index instead of resending it. */
+/**
+ * While a snapshot is in flight, the leader sends heartbeats instead of resending the snapshot.
+ * Their `prevLogIndex` is the snapshot's last index.
+ */
 class Beating extends Leadership {
   readonly #given = new Map<NodeId, number>();
 

@@ -15,7 +15,10 @@ import {
 
 const INTERVAL = 0.7 * HEARTBEAT_INTERVAL;
 
-/** Sends extra heartbeats, each new entry on its own, and each new commit index right away. */
+/**
+ * Sends heartbeats more often than necessary, sends each new entry in its own request, and
+ * announces each new commit index immediately.
+ */
 class EagerLeadership extends MembershipLeadership {
   override async sendHeartbeats(): Promise<void> {
     do {

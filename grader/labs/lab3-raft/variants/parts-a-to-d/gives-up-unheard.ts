@@ -8,7 +8,7 @@ import { Leadership, type LeaderContext } from '../../../../../solutions/lab3-ra
 import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
 import { startWithServer } from '../../mutants/shared/start-with.ts';
 
-/** A leader steps down after an election timeout without a majority (dissertation §6.2). */
+/** Steps down if it hasn't heard from a majority for an election timeout (dissertation §6.2). */
 class CheckedLeadership extends Leadership {
   readonly #giveUp: () => void;
   #replyTimes: Millis[] = [];

@@ -5,7 +5,7 @@ import { RaftServer } from '../../../../../solutions/lab3-raft/raft.ts';
 
 /**
  * Follows Figure 2 to the letter: a follower rejects a request whose previous entry was compacted.
- * Its hint says where its log begins, and the leader resumes there, even if that moves it forward.
+ * The conflict hint points to the start of the follower's log, so it can move `nextIndex` forward.
  */
 const literal: typeof raftDecisions = {
   ...raftDecisions,

@@ -16,7 +16,10 @@ import {
 const TICK = 20;
 const BATCH_SIZE = 16;
 
-/** Sends small batches, and only on a heartbeat tick, after a refusal or after a full batch. */
+/**
+ * Sends entries in small batches. Waits for the next heartbeat to send more, unless the previous
+ * batch was full or was rejected.
+ */
 class LazyLeadership extends MembershipLeadership {
   #urgent: Follower | undefined;
 
@@ -48,7 +51,10 @@ class LazyLeadership extends MembershipLeadership {
   }
 }
 
-/** As slow as the contract allows: one ticker applies entries and polls a timeout of up to 1 s. */
+/**
+ * As slow as the contract allows. The election timeout is up to 1 s, and the server only checks it
+ * and applies committed entries once per tick.
+ */
 class SlowestServer extends MembershipServer {
   protected override resetElectionTimer(): void {
     const longest = 2 * ELECTION_TIMEOUT_MAX - TICK;

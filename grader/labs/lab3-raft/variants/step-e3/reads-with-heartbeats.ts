@@ -14,8 +14,8 @@ import type { Leadership, Follower } from '../../../../../solutions/lab3-raft/le
 /** A read sends no messages of its own. It waits for replies to later heartbeats. */
 class Waiting extends TransferableLeadership {
   /**
-   * The number of reads that had started when each request was sent. `#answered` has that number
-   * for the newest request that each follower has answered.
+   * Maps each request to the value of `#reads` when it was sent. `#answered` maps each follower to
+   * the highest such value that it has acknowledged.
    */
   readonly #sentAfter = new WeakMap<AppendEntriesArgs, number>();
   readonly #answered = new Map<Follower, number>();

@@ -1,4 +1,4 @@
-/** A server that is not in the newest configuration of its log starts no election. */
+/** A server starts an election only if the latest configuration in its log includes it. */
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { MembershipServer } from '../../../../../solutions/lab3-raft/membership.ts';
 

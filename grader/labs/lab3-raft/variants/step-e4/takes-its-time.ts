@@ -1,4 +1,4 @@
-/** The leader accepts a valid membership change only 300 ms after it was first requested. */
+/** The leader rejects a valid membership change until 300 ms after it was first requested. */
 import type { NodeId } from '#harness';
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { MembershipServer } from '../../../../../solutions/lab3-raft/membership.ts';

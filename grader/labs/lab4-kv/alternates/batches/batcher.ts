@@ -8,7 +8,7 @@ const COLLECTING_TIME: Millis = 4;
 /** Leaves room below the 4 KB command limit for the few bytes that the replica adds. */
 const MAX_BATCH = 3_800;
 
-/** Collects requests for a moment, and submits them together, as one command. */
+/** Buffers requests briefly, then submits them as a single command. */
 export class Batcher {
   readonly #env: ServerEnv;
   readonly #replica: Replica;

@@ -4,7 +4,7 @@ import type { ClerkEnv } from '../../../../../labs/lab4-kv/types.ts';
 type Status = 'ok' | 'not-leader' | 'unknown' | 'session-expired';
 export type Replied<R> = { readonly server: NodeId; readonly reply: R };
 
-/** Longer than a round, so that a late reply from an earlier round still counts. */
+/** Longer than the retry interval, so that a late reply to an earlier attempt still counts. */
 const REQUEST_TIMEOUT: Millis = 2_000;
 const FIRST_ROUND: Millis = 100;
 const LONGEST_ROUND: Millis = 400;

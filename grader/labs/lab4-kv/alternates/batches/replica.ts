@@ -30,7 +30,7 @@ class TermReplica implements Replica {
   readonly #raft: Raft;
   readonly #waiting = new Map<Index, Waiter>();
   #snapshotBytes = 0;
-  /** The entries that have been applied since the last snapshot, and their size. */
+  /** The number and total size of the entries applied since the last snapshot. */
   #entries = 0;
   #entryBytes = 0;
 

@@ -11,7 +11,7 @@ import {
 
 const FIRST_TIMEOUT: Millis = 250;
 const LONGEST_TIMEOUT: Millis = 900;
-/** With this little time left, a reply can't arrive before the deadline. */
+/** Don't send a request this close to the deadline, since the reply couldn't arrive in time. */
 const TOO_LITTLE: Millis = 1;
 
 type Ask<R> = (server: NodeId, timeout: Millis) => Promise<R | undefined>;

@@ -28,7 +28,8 @@ class KvServer implements Server, Machine {
   readonly #replica: TaggedReplica;
   #state: KvState = kv.empty;
   /**
-   * A presumed leader to which forwarding failed. It is skipped until the next entry is applied.
+   * The server that we last tried and failed to forward a request to. We don't try it again until
+   * another entry is applied.
    */
   #disappointing: NodeId | undefined;
 

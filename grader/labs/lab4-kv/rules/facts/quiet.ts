@@ -1,10 +1,10 @@
-/** Tracks how long the cluster has had a majority up and no faults, and which server leads it. */
+/** Tracks the leader, and how long the cluster has been healthy (a majority up, and no faults). */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { isFromLeader, messageTerm } from '#kit/lab3';
 import { QuietPeriodTracker } from '../../../../kit/quiet-period.ts';
 import type { RunFacts } from './run-facts.ts';
 
-/** A server that has sent messages as leader, with no fault since the first of them. */
+/** A server that has been acting as leader, with no faults, starting at time `since`. */
 export type Leader = {
   readonly node: NodeId;
   readonly term: number;
@@ -34,7 +34,7 @@ export class ClusterQuiet extends QuietPeriodTracker {
     return this.#facts.servers.some((id) => this.minority.has(id)) ? undefined : super.since;
   }
 
-  /** Like `since`, but a bare majority is enough. */
+  /** Like `since`, but also defined while a minority of the servers is isolated. */
   get majoritySince(): Millis | undefined {
     return super.since;
   }

@@ -13,7 +13,7 @@ export function identifyOperation(operation: Operation): string {
   return JSON.stringify([op, key, operation.value, ...expected]);
 }
 
-/** Whether an operation changed its key, given that the key held `answer` before. */
+/** Whether an operation changed its key's value. `answer` is the previous value. */
 export function isChange(operation: Operation, answer: Value): boolean {
   if (operation.op === 'get') return false;
   if (operation.op === 'append') return answer === null || operation.value !== '';
@@ -31,8 +31,9 @@ export type StoreCall = {
   /** The clerk's index on its client, or undefined for a single request. */
   readonly clerk: number | undefined;
   /**
-   * Whether the clerk was called again before this call ended, which happens only in shrunk runs.
-   * The servers remember only a clerk's latest call, so this one may never be answered.
+   * Whether the clerk started another call before this one ended. That only happens when a failing
+   * run is being shrunk. Servers remember only a clerk's latest call, so this one may never be
+   * answered.
    */
   isInterrupted: boolean;
   /** The server that a single request was sent to, or undefined for a clerk's call. */
@@ -41,7 +42,7 @@ export type StoreCall = {
   readonly isSessionRead: boolean;
   /** The position of the call's start in the trace. It orders events with equal timestamps. */
   readonly order: number;
-  /** The position of its return, or Infinity if the call is pending or didn't return `ok`. */
+  /** The position of the call's return in the trace, or Infinity unless it has returned `ok`. */
   endOrder: number;
   endedAt: Millis | undefined;
   status: string | undefined;
@@ -75,11 +76,11 @@ export const describeCall = ({
 export const calledProof = (call: StoreCall): Evidence =>
   cite(call.invoked, `calls ${formatOperation(call.operation)}`);
 
-/** A proof row for the end of a call that has returned. */
+/** Cites a call's return event as evidence in a failure report. */
 export const returnedProof = (call: StoreCall, text: string): Evidence =>
   cite(call.returned ?? call.invoked, text);
 
-/** A proof row that shows when a call began and what it returned. */
+/** Cites a call as evidence in a failure report, showing when it began and what it returned. */
 export function answeredProof(call: StoreCall): Evidence {
   const { operation, answer, at } = call;
   const name = formatOperation(operation);

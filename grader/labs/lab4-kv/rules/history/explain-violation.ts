@@ -1,4 +1,4 @@
-/** Explains why a history isn't linearizable, claiming only what its calls prove. */
+/** Explains why a history isn't linearizable, using only facts that the recorded calls prove. */
 import type { Value } from '../../../../../labs/lab4-kv/types.ts';
 import { formatValue } from '../../story/labels.ts';
 import { formatMs } from '../../../../kit/values.ts';
@@ -45,7 +45,10 @@ export function explainViolation(
 const writtenText = ({ operation }: StoreCall): string | undefined =>
   operation.op === 'get' ? undefined : operation.value || undefined;
 
-/** The string that a call writes, if it is unique. Reading it proves that the call took effect. */
+/**
+ * Returns the string that a call writes, unless another write contains it too. If a client reads
+ * such a unique string, the call must have taken effect.
+ */
 function uniqueTextOf(call: StoreCall, history: History): string | undefined {
   const text = writtenText(call);
   if (text === undefined) return undefined;
@@ -90,7 +93,10 @@ function findSecondExecution(call: StoreCall, history: History): Explanation | u
   };
 }
 
-/** Finds a call that saw this append follow a different value than the append itself returned. */
+/**
+ * Finds a call that disagrees about what came before this append. For example, appending "c"
+ * returned the old value "a", but another call read "bc".
+ */
 const findMisplacedAppend = (
   call: StoreCall,
   own: string,
@@ -102,7 +108,7 @@ const findMisplacedAppend = (
       )
     : undefined;
 
-/** Detects an append that a put overwrote, but that later reappeared after a different value. */
+/** Detects appended text that comes back, with a different prefix, after a put overwrote it. */
 function findReappearedAppend(call: StoreCall, history: History): Explanation | undefined {
   const { answer = null, client } = call;
   for (const append of history) {
@@ -164,7 +170,7 @@ function couldHaveRecurred(value: Value, history: History): boolean {
   return origins > (value === null ? 0 : 1);
 }
 
-/** Whether a call could have left `value` in its key, given its result if that is known. */
+/** Whether a call could have set its key to `value`. Uses the call's result, if there is one. */
 export function couldProduce(
   { operation, answer }: Pick<StoreCall, 'operation'> & Partial<Pick<StoreCall, 'answer'>>,
   value: Value,
@@ -176,7 +182,7 @@ export function couldProduce(
   return value?.endsWith(operation.value) ?? false;
 }
 
-/** Detects a value that contains an append but lacks part of what it was appended to. */
+/** Detects a lost write. For example, "c" was appended to "ab", but a client then read "ac". */
 function findLostWrite(call: StoreCall, history: History): Explanation | undefined {
   const { answer = null, client } = call;
   if (answer === null) return undefined;

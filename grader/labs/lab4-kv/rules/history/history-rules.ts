@@ -1,6 +1,7 @@
 /**
- * Checks that a key's history is still linearizable whenever a call on it succeeds. The specific
- * rules only explain a violation after it has been found, so they can't reject a correct program.
+ * After each successful call, checks that the history of its key is still linearizable. The more
+ * specific rules, such as `keeps-writes`, only describe a violation that this check has already
+ * found, so they can't reject a correct program.
  */
 import type { Key } from '../../../../../labs/lab4-kv/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
@@ -55,8 +56,8 @@ function watch({ report }: Context): RunWatcher {
 }
 
 /**
- * Cites a session-expired reply during a call. It is a likely cause, because a clerk that retries
- * in a new session can execute its write twice.
+ * If a call got a `session-expired` reply, cites that reply as a likely cause of the violation. A
+ * clerk that retries in a new session can execute its write twice.
  */
 const proveExpiry =
   (expiries: readonly ReplyEvent[]) =>

@@ -9,7 +9,10 @@ import type { StoreCall } from '../facts/store-calls.ts';
 
 type Moment = { readonly call: StoreCall; readonly at: number; readonly isEnd: boolean };
 
-/** Sorts the calls' starts and ends by time. Starts win ties, because such calls overlap. */
+/**
+ * Sorts the calls' start and end events by time. On a tie, starts come first, so that the calls
+ * count as overlapping.
+ */
 function listMoments(history: readonly StoreOperation[]): Moment[] {
   const moments = history.flatMap(({ client, operation, call: at, return: end }) => {
     const call = { client, operation, order: 0, endOrder: Infinity } as StoreCall;
@@ -21,7 +24,10 @@ function listMoments(history: readonly StoreOperation[]): Moment[] {
   return moments.toSorted((a, b) => (a.at === b.at ? +a.isEnd - +b.isEnd : a.at < b.at ? -1 : 1));
 }
 
-/** Returns where `KeyHistory` and a full check each first find a violation, or -1 for none. */
+/**
+ * Returns the index of the first violation according to `KeyHistory` and according to the full
+ * checker. An index of -1 means that there is no violation.
+ */
 function findViolations(history: readonly StoreOperation[]): [number, number] {
   const key = new KeyHistory();
   const answers = new Map(history.map((one) => [one.operation, one.answer]));

@@ -18,9 +18,9 @@ class CallOrder {
   }
 
   /**
-   * Whether this order is consistent with a call that has just returned. The call may already be in
-   * the order, if another call saw its write. If not, it is appended, which respects real-time
-   * order because no call has started since it returned.
+   * Whether this linearization accounts for the result of a call that has just returned. It may
+   * already include the call, if another call saw the write. Otherwise we try adding the call at
+   * the end, which respects real-time order because no other call has started since the return.
    */
   explains(call: StoreCall): boolean {
     if (!this.#found.has(call) && call.answer === this.#value) this.#append(call);

@@ -26,12 +26,13 @@ export const answerRules = {
 type Found = { readonly entry: AppliedEntry; readonly value: Value };
 
 /**
- * Replays the log on a plain map. This works for a key only as long as all correct programs would
- * agree: its writes have no session, aren't batched, and each appear in the log once.
+ * Replays the log on a plain map to compute the expected results. Stops checking a key once a write
+ * to it has a session, is batched, or appears in the log twice, because correct programs can handle
+ * those cases differently.
  */
 class AnswerRule extends Rules<Context> {
   readonly #data = new Map<Key, Value>();
-  /** Keys whose value depends on the program's design. */
+  /** Keys that we no longer check, because correct programs could disagree on their values. */
   readonly #unclear = new Set<Key>();
   /** The expected result of each write, or undefined if its key's value is ambiguous. */
   readonly #found = new Map<string, Found | undefined>();

@@ -55,7 +55,7 @@ export const commitRules = {
 
 type RestoredCopy = Copy & { readonly restore: EventOf<'probe'> | undefined };
 
-/** What has happened to the requests that carry the same operation. */
+/** Tracks all requests for one operation, including retries and duplicates. */
 type RequestRecord = {
   /** The number of deliveries to servers, minus the `not-leader` replies. */
   pending: number;
@@ -89,7 +89,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     this.#recordOf(operation).pending++;
   }
 
-  /** The accepted proposals that hold an operation, oldest first. */
+  /** Returns the accepted proposals that contain `operation`, oldest first. */
   #findProposals(operation: Operation): { event: EventOf<'probe'>; index: number }[] {
     const id = identifyOperation(operation);
     return this.#proposals.flatMap((event) => {
@@ -127,7 +127,10 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     this.#restores.set(event.node, event);
   }
 
-  /** Cites the entry applied just before a reply, which may have been mistaken for the request. */
+  /**
+   * Cites the entry that the server applied just before it replied. The server may have mistaken
+   * this entry for the one that it proposed.
+   */
   #proveApplied(server: NodeId, at: Millis): Evidence[] {
     const applied = this.#lastApplied.get(server);
     if (applied?.at !== at) return [];
@@ -167,7 +170,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     ]);
   }
 
-  /** Finds where a server that rejected the request also proposed or forwarded it. */
+  /** Looks for evidence that a server both rejected the request and proposed or forwarded it. */
   #findCause(
     operation: Operation,
     { index }: AppliedEntry,

@@ -32,7 +32,7 @@ export const raftRuleTexts: readonly Rule[] = safetyRules(raftCoreRules)
   .filter(({ id, from }) => !NOT_WATCHED.has(id) && from < 'E')
   .map((rule) => ({ ...rule, id: PREFIX + rule.id, from: 'A2', lab: 'lab3' }));
 
-/** Maps each event that `toCall` creates to its original probe, which proofs must cite. */
+/** Maps each synthetic event from `toCall` to the real probe event, for failure reports to cite. */
 const originals = new WeakMap<object, TraceEvent>();
 
 function citeOriginal(row: Evidence): Evidence {
