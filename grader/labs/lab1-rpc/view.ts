@@ -1,4 +1,7 @@
-/** Lab 1's run diagram: each call gets a color, and the bank's card shows its books. */
+/**
+ * Lab 1's run diagram. Gives each call its own color, and shows account balances in the server's
+ * state panel.
+ */
 import { shorten, type Cells, type NodeId, type Plain, type TraceEvent } from '#harness';
 import type { Books } from '../../../labs/lab1-rpc/types.ts';
 import { isFields } from '../../kit/values.ts';
@@ -88,7 +91,9 @@ function createPainter(): Painter {
   };
 }
 
-/** The rules checked at each kind of event. Rules that only watch a deadline aren't listed. */
+/**
+ * The rules that are checked for each kind of event. Rules triggered only by timers are omitted.
+ */
 const CHECKS = {
   request: [
     'wire-format',

@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends AtMostOnceServer {
-  /** Treats reads as writes, so that their results also overwrite the placeholder. */
+  /** Treats reads as writes, so their results replace the null that `markStarted` saves. */
   protected override isRead(): boolean {
     return false;
   }

@@ -16,7 +16,7 @@ type PendingInvocation =
 type CallDetails = Pick<Call, 'to' | 'method' | 'args' | 'deadline' | 'intent'>;
 
 export class ApplicationCalls {
-  /** Every call and intent, keyed by memo. */
+  /** All calls and intents, keyed by memo (the unique label in a call's arguments, such as m1). */
   readonly calls = new Map<string, Call>();
   readonly #world: WorldFacts<NodeState>;
   readonly #watchers: Watchers<RunWatcher>;
@@ -85,7 +85,8 @@ export class ApplicationCalls {
     if (memo === undefined) return undefined;
     const node = this.#world.node(event.node);
     const { at, life } = event;
-    // This runs for every call, and V8 is much slower if the literal starts with a spread.
+    // Keep the spread last. This is a hot path, and V8 is much slower at creating an object literal
+    // that starts with a spread.
     const call: Call = {
       event,
       memo,

@@ -96,7 +96,7 @@ class BooksRules extends Rules<Context> {
     else if (call.to !== node) invented(`that call was meant for ${call.to}`);
   }
 
-  /** The balances must follow from the entries, with the arguments that the application gave. */
+  /** Checks that the saved balances match the result of replaying the application's calls. */
   #checkBalances({ event, server, newEntries, balanceError }: SavedBooks): void {
     const last = newEntries.at(-1);
     if (
@@ -132,7 +132,7 @@ class BooksRules extends Rules<Context> {
     if (!after) return;
     const sum = sumBalances(after);
     const { depositTotal, node } = server;
-    // From here on, the new sum counts as correct, so one loss of money is reported once.
+    // Use the new sum as the baseline, so that later saves don't report the same mismatch again.
     server.depositTotal = sum;
     if (growthError || Math.abs(sum - depositTotal) < 1e-6 || newEntries.some(hasUnknownValue))
       return;
@@ -149,8 +149,8 @@ class BooksRules extends Rules<Context> {
 }
 
 /**
- * Finds the request behind a delivery. A duplicate that the scenario injected has a new message ID,
- * so it can be matched only if the client had sent exactly one request.
+ * Returns the request that a `deliver` event delivered. Injected duplicates have new message IDs,
+ * so we can trace one to its original only if the call has had exactly one request so far.
  */
 function findRequest({ requests }: Call, { id, at }: EventOf<'deliver'>): Request | undefined {
   const earlier = [...requests.values()].filter((one) => one.at <= at);

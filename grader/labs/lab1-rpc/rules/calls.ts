@@ -1,4 +1,4 @@
-/** Calls, requests and replies, each with the trace event that a proof cites. */
+/** Types for calls, requests and replies. Each keeps its trace event for use in failure reports. */
 import type { EventOf, MessageId, Millis, NodeId, Plain } from '#harness';
 import type { Evidence } from '../../../kit/monitor.ts';
 import { cite, toText } from '../../../kit/values.ts';
@@ -31,11 +31,11 @@ export type Call = {
   /** The genuine requests for this call that reached the server. */
   readonly requestArrivals: EventOf<'deliver'>[];
   lastReplySent?: EventOf<'send'>;
-  /** The replies that reached the client with one of this call's IDs, before the call ended. */
+  /** The replies to this call, matched by ID, that the client received before the call ended. */
   readonly receivedReplies: ReceivedReply[];
   /**
-   * The first reply that was neither injected nor tampered with, even if the call had already
-   * ended. If the client restarts, the next such reply overwrites this field.
+   * The first reply that the client received, ignoring injected or altered ones. It is recorded
+   * even if the call has ended. After a client restart, the next reply replaces it.
    */
   firstReplyInLife?: EventOf<'deliver'>;
   settled?: EventOf<'return'>;
@@ -82,7 +82,7 @@ export type ReceivedReply = {
   readonly isGenuine: boolean;
   /** Whether the reply was neither injected nor tampered with, so the client must accept it. */
   readonly isUntouched: boolean;
-  /** Whether several calls used this ID. If so, only the value shows which one it answers. */
+  /** Whether several calls used this request ID. If so, we match the reply to a call by value. */
   readonly hasSharedId: boolean;
 };
 

@@ -29,7 +29,8 @@ const RULES = [
 type Context = RuleContext<typeof RULES>;
 
 /**
- * The time limit for repeating a saved outcome. No messages are needed, but the disk may be busy.
+ * How long a client may take to return an outcome that it has already reported once. It doesn't
+ * need the network for this, but it may have to wait for the disk.
  */
 const MAX_LOCAL_ANSWER_MS: Millis = 1_000;
 
@@ -193,7 +194,7 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
 /** Enough time for a client to retry and receive the reply, once all faults have ended. */
 const MAX_ANSWER_TIME = MAX_SILENCE + 50;
 
-/** A node that was blocked for longer than this gets another second. */
+/** If a node spends this long blocked, its `MAX_LOCAL_ANSWER_MS` time limit starts over. */
 const MAX_BLOCKED_MS: Millis = 100;
 
 const describeIntent = ({ method, memo }: Call): string => `intent for ${method} ${memo}`;

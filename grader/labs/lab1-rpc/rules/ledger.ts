@@ -17,7 +17,7 @@ export type LedgerEntry = Entry & {
   readonly event: SaveEvent;
   /** The call's expected result, or undefined if the entry matches no call. */
   readonly value?: Plain;
-  /** If this payment ID was already paid, the receipt of the entry that paid it. */
+  /** For a repeated payment, the receipt number of the original. */
   readonly paidBefore?: number;
 };
 
@@ -27,7 +27,7 @@ export type ExecutedStep = {
   readonly life: number;
   readonly value: Plain;
   readonly receipts: number;
-  /** When `begin` was called, assuming that the bank wasn't delayed after that. */
+  /** An estimate of when `begin` was called: the execution time minus the bank's think time. */
   readonly begunAt: Millis;
 };
 
@@ -79,8 +79,8 @@ export class BankLedger {
   }
 
   /**
-   * Finds the requests that could have caused an entry: those that arrived just as its execution
-   * began or, if there are none, all earlier ones.
+   * Finds the requests that could have caused a ledger entry. Prefers requests that arrived at the
+   * moment its execution began, and falls back to all earlier ones.
    */
   findCauses<T extends { readonly at: Millis }>(entry: LedgerEntry, arrivals: readonly T[]): T[] {
     const { begunAt = entry.event.at } = this.stepsOf(entry).at(-1) ?? {};
@@ -96,7 +96,8 @@ export class BankLedger {
       ? this.#findGrowthError(after)
       : 'The `books` cell is not a valid ledger.';
     if (growthError) this.#forget(after);
-    // Entries live as long as the run, and citing a save doesn't need its data.
+    // Strip the saved data from the event to save memory. Entries keep the event for the whole run,
+    // and reports don't need the data.
     const newEntries = after ? this.#enter({ ...event, cells: {} }, after) : [];
     const balanceError = after && !growthError ? this.#findBalanceError(after) : undefined;
     if (after) this.#adoptBalances(after, growthError !== undefined || balanceError !== undefined);
@@ -132,7 +133,10 @@ export class BankLedger {
     return undefined;
   }
 
-  /** Drops the entries that an invalid save may have replaced, so later saves aren't blamed. */
+  /**
+   * Discards the entries that an invalid save may have overwritten, so that the same error isn't
+   * reported again on later saves.
+   */
   #forget(after: Books | undefined): void {
     const kept = after ? Math.max(0, after.receipts - after.lastPage.length) : 0;
     for (const entry of this.entries.splice(kept)) {

@@ -72,7 +72,10 @@ function watchServerMemory(context: Context, facts: RunFacts): RunWatcher {
   };
 }
 
-/** Detects a client whose `extra` has stopped changing, and so acknowledges no more calls. */
+/**
+ * Looks for a client that keeps sending the same `extra` field. Such a client has stopped
+ * acknowledging replies, so the server can't discard them.
+ */
 function findStuckClient(calls: readonly Call[]) {
   const latest = calls.findLast(({ first }) => first?.extra !== undefined);
   const extra = latest?.first?.extra;

@@ -82,9 +82,9 @@ function checkAnswerToForgery(
 }
 
 /**
- * Reports a ledger entry that a forged request caused. The trace doesn't link entries to requests,
- * so we blame any forgery with the entry's memo, unless a genuine request also arrived and the
- * entry is correct and not a duplicate.
+ * Reports a ledger entry caused by a forged request. The trace doesn't say which request caused an
+ * entry, so we suspect any forged request with the same memo. The entry is still accepted if it is
+ * correct, isn't a duplicate, and a genuine request for it also arrived.
  */
 function checkForgedRequest(
   facts: RunFacts,
@@ -177,7 +177,7 @@ class BudgetMeter {
     this.#bytes += bytes - (payload === undefined ? 0 : pack(payload, 'payload').bytes);
   }
 
-  /** Lists the message counts by kind, and one retried call with its first reply. */
+  /** Returns evidence for the report: message counts by kind, and an example of a retried call. */
   #evidence(now: Millis): Evidence[] {
     const kinds = [...this.#kinds].map(([kind, count]) => `${count} of kind ${kind}`).join(', ');
     const repeated = this.#calls.filter(({ first, last }) => first !== last);

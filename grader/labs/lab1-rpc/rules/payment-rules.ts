@@ -53,9 +53,7 @@ function checkPaidOnce(saved: SavedBooks, context: Context): void {
   context.report('paid-once', node, text, [cite(event, `saves a ledger that ${change}`)]);
 }
 
-/**
- * Compares what a put returned with the correct result, which follows from the earlier payments.
- */
+/** Checks that a `putPayment` call returned the right result, given the payments before it. */
 function checkPutResult(
   { server, balanceError, newEntries }: SavedBooks,
   entry: LedgerEntry,
@@ -66,7 +64,7 @@ function checkPutResult(
   const returned = steps.at(-1)?.value;
   const right = steps.length === 0 || steps.some(({ value }) => isDeepEqual(value, entry.value));
   if (entry.value === undefined || (right && !balanceError)) return;
-  // Another rule reports money that moved a second time.
+  // If the payment was made twice, leave it to `paid-once` to report.
   if (right && newEntries.some(({ paidBefore }) => paidBefore !== undefined)) return;
   const first = entry.paidBefore === undefined ? undefined : server.entries[entry.paidBefore - 1];
   const did = right
@@ -81,7 +79,7 @@ function checkPutResult(
   ]);
 }
 
-/** Describes the submitted payment, and how it differs from any earlier one paid under its ID. */
+/** Describes a submitted payment. If its ID was already paid, also lists the fields that differ. */
 function explainPut(server: BankLedger, { memo, paidBefore }: LedgerEntry): string {
   const args = callArguments(server, memo);
   const id = formatName(String(args['payment']));
@@ -100,7 +98,7 @@ function explainPut(server: BankLedger, { memo, paidBefore }: LedgerEntry): stri
   return `${memo} resubmits ${id} ${say(args)}; ${id} was paid ${say(paid)}.`;
 }
 
-/** Formats a `putPayment` result. Shows only the status if that differs from the correct one. */
+/** Formats a `putPayment` result. If the status itself is wrong, omits the other fields. */
 function describeAnswer(value: Plain | undefined, right?: Plain): string {
   if (!isFields(value) || typeof value['status'] !== 'string') return toText(value);
   const { status, ...rest } = value;

@@ -31,7 +31,7 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
 class ResultRules extends RulesWithFacts<Context, RunFacts> {
   /** For each server: the newest entry whose call has returned `ok`. */
   readonly #acknowledged = new Map<NodeId, LedgerEntry>();
-  /** For each read: its server's newest acknowledged entry when the read began. */
+  /** Maps each read to the last write acknowledged before it began. The read must reflect it. */
   readonly #mustInclude = new Map<Call, LedgerEntry | undefined>();
   readonly #saves: (Pick<Books, 'receipts' | 'balances'> & { readonly node: NodeId })[] = [];
 

@@ -1,4 +1,7 @@
 import type { Millis } from '#harness';
 
-/** Floating-point error can make a timer fire early, so a smaller difference counts as zero. */
+/**
+ * Times that differ by less than this are treated as equal, because floating-point error can make a
+ * timer fire slightly early.
+ */
 export const ROUNDING_ERROR: Millis = 0.01;

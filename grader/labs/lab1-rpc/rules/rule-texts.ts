@@ -1,4 +1,7 @@
-/** Lab 1's rules. Violations at the same event are reported in this order, causes first. */
+/**
+ * Lab 1's rules. If one event violates several, they are reported in the order listed here, which
+ * puts root causes before their symptoms.
+ */
 import type { MonitorContext, Rule } from '../../../kit/monitor.ts';
 
 const RPC = '04-messages-and-rpc';

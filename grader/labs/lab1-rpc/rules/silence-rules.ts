@@ -24,12 +24,15 @@ type ClientConnection = {
   readonly node: NodeId;
   readonly to: NodeId;
   lastSent: (NodeMoment & { readonly event: EventOf<'send'> }) | undefined;
-  /** The pending calls, oldest first, each with the time when we began to expect requests. */
+  /** Maps each pending call, oldest first, to the time when the client should start sending it. */
   readonly open: Map<Call, NodeMoment>;
   isWatched: boolean;
 };
 
-/** A period without messages. `last` is the preceding message, if the call was pending by then. */
+/**
+ * A period in which a client sent nothing to a server. `last` is the message just before the gap,
+ * or undefined if the client has sent nothing since the call became pending.
+ */
 type SilentPeriod = {
   readonly since: Millis;
   readonly last: EventOf<'send'> | undefined;
@@ -101,8 +104,8 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
   }
 
   /**
-   * A restarted client must resume each intent that has never had a reply. For the other intents,
-   * it may have saved the outcome.
+   * After a restart, expects the client to resend every intent that never got a reply. Intents that
+   * did get one are exempt, since the client may have saved their outcomes.
    */
   expectAfterStart({ intents }: NodeState): void {
     for (const call of intents.values()) {

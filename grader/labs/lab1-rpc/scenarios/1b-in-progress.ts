@@ -42,8 +42,8 @@ export default defineScenario({
     story.note('All replies so far were lost, and the client has retried.');
     nemesis.endAllFaults();
     await call;
-    // Give any wrongly accepted duplicate time to finish, by waiting for a read. If the bank is too
-    // slow to answer a read in time, sleep instead.
+    // If the server wrongly accepted a duplicate, give it time to finish executing. We normally
+    // wait for a read, but a very slow bank would miss the read's deadline, so then we sleep.
     await (think > 500 ? story.sleep(think) : story.balance('c1'));
   },
 });

@@ -19,7 +19,10 @@ async function gatherRequests(story: BankStory): Promise<void> {
   held.release();
 }
 
-/** Drops one call's requests and another's replies, while their client makes many newer calls. */
+/**
+ * Keeps two calls pending while the same client completes many newer ones. One of the two loses its
+ * requests, and the other loses its replies.
+ */
 async function overtakeOften(story: BankStory): Promise<void> {
   story.note(`Two calls stay pending while ${MANY} later ones are made.`);
   const [unheard, unanswered] = [story.nextMemo(), story.nextMemo()];

@@ -2,12 +2,12 @@ import type { Millis, NodeId } from '#harness';
 import { isLongRun, defineScenario, type BankStory } from '#kit/lab1';
 
 const NODES = ['c1', 'c2', 'c3', 'c4'];
-/** For each round: how many calls each client completes while one of its calls stays pending. */
+/** The number of calls that each client completes per round while an older call stays pending. */
 const LONG = [64, 14];
 const SHORT = [16, 4];
 const LENGTH = 1800;
 
-/** A slow server may still reply this long after a call has ended. */
+/** How long to wait after a call times out, in case a slow server is still about to reply. */
 const LAST_REPLY: Millis = 4000;
 
 /** Sets a long owner name, and returns the length of the previous name (0 if the call fails). */

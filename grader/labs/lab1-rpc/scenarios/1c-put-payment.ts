@@ -9,12 +9,16 @@ import {
   splitTexts,
 } from '#kit/wide';
 
-/** Submits payments with edge-case IDs, then reuses each ID once it has left `lastPage`. */
+/**
+ * Submits payments with unusual IDs, then submits each ID again after the original entry has
+ * dropped out of the ledger's `lastPage`.
+ */
 async function payUnderAllNames(story: BankStory): Promise<void> {
   story.note('Payments with unusual IDs are submitted, and later resubmitted.');
   const { dice } = story;
   const payments = drawNames(dice, AWKWARD_KEYS.length - 1).map((payment, i) => {
-    // Moving the separator from one account to the other fools a server that joins the fields.
+    // Catches a server that compares payments by joining their fields: for example, the account
+    // pairs ('a', 'b,c') and ('a,b', 'c') both become 'a,b,c'.
     const separator = ['', ' ', ',', ':', '|', '-', '/'][i % 7];
     const first = { payment, from: 'a', to: `b${separator}c`, amount: i % 3 };
     const changes = [
@@ -99,7 +103,7 @@ export default defineScenario({
     }
 
     story.note('A payment is declined for insufficient funds, and repeated after a deposit.');
-    // Property names that every object inherits are valid payment IDs and account names.
+    // These names are valid, but clash with inherited properties if used as plain object keys.
     const [payment = '', from = ''] = dice.shuffled(['constructor', 'toString', 'valueOf']);
     const bill = { payment, from, to: 'bob', amount: dice.integer(20, 40) };
     await put('c2', bill);

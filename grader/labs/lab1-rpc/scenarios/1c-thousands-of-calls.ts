@@ -1,6 +1,6 @@
 import { defineScenario } from '#kit/lab1';
 
-/** Enough calls that storing every deposit's ID or every read's result exceeds the limit. */
+/** Enough calls to exceed the memory limit if the server keeps all deposit IDs or read results. */
 const CALLS = 5600;
 const BATCH_SIZE = 8;
 

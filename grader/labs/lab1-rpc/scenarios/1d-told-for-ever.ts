@@ -1,6 +1,9 @@
 import { isLongRun, defineScenario, type BankStory } from '#kit/lab1';
 
-/** `SHORT` batches have short results and crashes. `LONG` batches have long results, no crashes. */
+/**
+ * The number of batches in each phase. The `SHORT` phase has small results and client crashes. The
+ * `LONG` phase has large results and no crashes.
+ */
 const SHORT = 6;
 const LONG = 55;
 const BATCH_SIZE = 2;
@@ -16,7 +19,9 @@ async function crashClient(story: BankStory): Promise<void> {
   await story.sleep(down + 1);
 }
 
-/** Crashes the client `after` ms after it reports an outcome, which must already be on disk. */
+/**
+ * Checks that an outcome is saved before it's reported, by crashing the client `after` ms later.
+ */
 async function crashAfterOutcome(story: BankStory, memo: string, after: number): Promise<void> {
   const refused = story.nextMemo();
   const args = { memo: refused, account: 'joint', amount: 1 };
@@ -58,7 +63,8 @@ async function intendRightAfterReply(
   await intend(story, answered);
   await story.until(() => isAsked);
   story.witness('between', hasArrived);
-  // Keep the client down until `next` is executed, or its retries could overtake a slow bank.
+  // Keep the client down until the bank has executed `next`. Otherwise, with a slow bank, requests
+  // sent after the restart could be executed first.
   story.nemesis.crash('c1');
   await story.until(() => story.isExecuted(next), 4000);
   await story.sleep(story.dice.between(30, 300));
@@ -67,10 +73,14 @@ async function intendRightAfterReply(
   await Promise.all([answered, next].map((memo) => story.outcome('c1', memo)));
 }
 
-/** Forgets two intents before they are executed. They must still be carried out despite crashes. */
+/**
+ * Calls `forget` on two intents before the bank has executed them. The client must still complete
+ * both, even if it crashes.
+ */
 async function forgetBeforeExecution(story: BankStory, memo: string, length = 0): Promise<void> {
   const lost = story.nemesis.drop({ from: 'c1' });
-  // The second call returns the name that the first sets, so a long name exposes a leaked result.
+  // The second `setOwner` returns the name set by the first. If that name is long, the memory check
+  // can detect a result that is never discarded.
   const memos = [memo, story.nextMemo()];
   for (const one of memos) await intend(story, one, one.padEnd(length, ' of the house'));
   await story.sleep(story.dice.between(0, 100));
@@ -90,7 +100,10 @@ async function forgetBeforeExecution(story: BankStory, memo: string, length = 0)
 
 type Batch = { readonly late?: number; readonly length?: number };
 
-/** Completes and forgets a batch of intents. The first `late` are forgotten only after a crash. */
+/**
+ * Runs a batch of intents and calls `forget` on each. `late` is how many of them to keep until the
+ * client has crashed and restarted.
+ */
 async function batch(story: BankStory, { late = 0, length = 0 }: Batch): Promise<void> {
   const memos = Array.from({ length: BATCH_SIZE }, () => story.nextMemo());
   const forget = async (some: readonly string[]): Promise<void> => {

@@ -29,7 +29,7 @@ export default defineScenario({
     story.note(`${gone} is down. A client accepts intents for both banks, then crashes.`);
     const down = nemesis.crash(gone);
     const lost = nemesis.drop({ from: 'c1' });
-    // Property names that every object inherits are valid intent names.
+    // Names like `toString` are valid, but trip up a client that uses a plain object as a map.
     const names = dice.shuffled(['constructor', 'toString', 'valueOf', 'rent']);
     const first = dice.integer(0, 1);
     const intents = names.map((name, i) => {

@@ -26,7 +26,7 @@ function forgeCopies(story: BankStory): { stop(): void } {
     copying = id;
     for (let copies = dice.integer(2, 3); copies > 0; copies--) {
       const other = alterMessage(message, dice, earlier);
-      // Most copies take under 0.4 ms, which is faster than any genuine message.
+      // Most copies arrive within 0.4 ms, so they get there before the original.
       const after = dice.chance(0.8) ? dice.between(0.05, 0.4) : dice.between(1, 2000);
       // Some copies claim to come from an unknown node, which has no key.
       const from = dice.chance(0.1) ? 'mallory' : node;
@@ -42,7 +42,7 @@ function forgeCopies(story: BankStory): { stop(): void } {
   return { stop: () => void (isStopped = true) };
 }
 
-/** Makes only writes, because a forged read would leave no ledger entry to detect. */
+/** Makes random writes. Reads add no ledger entry, so we couldn't detect a forged one. */
 async function makeWrites(story: BankStory, node: NodeId, times: number): Promise<void> {
   const { dice } = story;
   for (; times > 0; times--) {
@@ -73,9 +73,9 @@ export default defineScenario({
   note: '05-exactly-once#middleman',
   cites: 'RFC 2104; Needham & Schroeder 1978',
   shape: 'story',
-  // A forged request can reuse a call's ID with different content, and the reply to it would
-  // violate these rules. Here it matters only whether a forgery affects the ledger or a call's
-  // result, which `ignores-forgeries` checks.
+  // A forged request can reuse a real call's ID with different content, so replying to it would
+  // violate these rules. This scenario only tests that forgeries don't affect the ledger or any
+  // call's result, and `ignores-forgeries` checks that.
   ignoredRules: ['saves-before-replying', 'correct-result', 'same-result'],
   witnesses: {
     first: 'an altered copy was delivered before the original',
@@ -98,8 +98,8 @@ export default defineScenario({
     story.note('From now on, every original message arrives, along with forged copies.');
     nemesis.endAllFaults();
     await Promise.all(users);
-    // Stop forging copies first. One that still has the original owner name could be executed ahead
-    // of the request that is altered below, and hide its effect.
+    // Stop sending forged copies before `alterLongMessage`. Otherwise, a copy with the original
+    // owner name could be executed first, and the altered request would have no effect.
     copies.stop();
     if (isNthSeed(story, 2)) await alterLongMessage(story);
   },

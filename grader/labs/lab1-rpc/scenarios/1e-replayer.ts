@@ -31,7 +31,7 @@ function replayAll(story: BankStory): readonly SentMessage[] {
 
 type CallRecord = { readonly node: NodeId; readonly to: NodeId; readonly lives: number };
 
-/** Makes a random call, and records its caller, its bank and how often that bank has started. */
+/** Makes a random call, and records the caller, the bank and the bank's boot count in `asked`. */
 async function makeRandomCall(story: BankStory, asked: Map<string, CallRecord>): Promise<void> {
   const { dice } = story;
   const { banks, nodes, other } = nameNodes(story);

@@ -31,7 +31,8 @@ export default defineScenario({
     followRun(story).on('send', ({ forged, node, to, message }) => {
       if (forged || !dice.chance(0.3)) return;
       const extra = drawValue(dice);
-      // Looking up the sender `constructor` in a plain object of keys finds an inherited property.
+      // The first two names catch a program that looks up the sender's key in a plain object and
+      // gets an inherited property instead of undefined.
       const stranger = dice.pick(['constructor', '__proto__', 'mallory']);
       if (dice.chance(0.3)) nemesis.forge(stranger, to, message);
       else if (dice.chance(0.2)) nemesis.forge(to, node, message);

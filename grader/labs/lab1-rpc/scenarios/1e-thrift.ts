@@ -2,7 +2,7 @@ import { createKeyring, defineScenario } from '#kit/lab1';
 
 /** The number of sequential calls on each of the two links. */
 const CALLS = 50;
-/** The first calls on the slow link aren't counted, so the client can measure its latency. */
+/** Calls on the slow link that don't count toward the budget, while the client learns the RTT. */
 const WARMUP_CALLS = 20;
 /** The slow link's minimum round-trip time, in ms. */
 const SLOW_RTT = 600;

@@ -1,6 +1,6 @@
 /**
- * Starting point for step D1: payments work and the server survives crashes, but the client
- * doesn't.
+ * Starting point for step D1: Parts A to C are finished, but the durable client isn't implemented,
+ * so calls don't survive a client crash.
  */
 import { startWith, type Parts } from '../../../../labs/lab1-rpc/node.ts';
 import { createClient } from '../../../../solutions/lab1-rpc/client.ts';

@@ -1,4 +1,4 @@
-/** Starting point for step D4: outcomes survive, and `forget` isn't written yet. */
+/** Starting point for step D4: outcomes survive a restart, but `forget` isn't implemented. */
 import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import { DurableRpcClient } from '../../../../solutions/lab1-rpc/durable-client.ts';

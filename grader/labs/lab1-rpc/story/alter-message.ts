@@ -98,7 +98,10 @@ const inflateExtra: AlterMessage = (message) =>
     ? undefined
     : { ...message, extra: inflateNumbers(message['extra']) };
 
-/** Changes the amounts and empties the strings in `extra`, to fool a prefix comparison of seals. */
+/**
+ * Changes the amounts and replaces each string in `extra` with ''. This catches a program that
+ * compares seals by prefix, and so accepts an empty one.
+ */
 const emptySeal: AlterMessage = (message, dice, earlier) => {
   const extra = fieldsOf(message['extra']);
   if (!extra) return undefined;

@@ -40,7 +40,7 @@ export class BankStory extends Story {
   readonly openCalls = new Set<string>();
   /** @internal */
   readonly inventory = new Inventory();
-  /** @internal Copies of messages, which the final check delivers. */
+  /** @internal Copies of earlier messages, held back to be replayed during the final check. */
   readonly lateCopies: Intervention[] = [];
   /** @internal Whether the final check has begun. Background traffic stops then. */
   isEnding = false;
@@ -70,7 +70,7 @@ export class BankStory extends Story {
     return (message, from, to) => memos.includes(this.memoOf(message, from, to) ?? '');
   }
 
-  /** Drops the replies to each of these calls until a retry arrives after it was executed. */
+  /** Drops the replies to each call until the bank has executed it and then received a retry. */
   dropReplies(
     memos: readonly string[],
     bank: NodeId = 'bank',
@@ -169,7 +169,7 @@ export class BankStory extends Story {
     return this.call(node, 'balance', { account }, options);
   }
 
-  /** Part D: records a named call on a durable client, which `addNode` starts. */
+  /** Part D: submits an intent (a named call) to a durable client started with `addNode`. */
   async intend<M extends Method>(
     node: NodeId,
     intent: string,
@@ -196,12 +196,12 @@ export class BankStory extends Story {
     await this.world.invoke(node, 'forget' satisfies keyof Application, intent);
   }
 
-  /** The bank's books as saved on disk, or undefined before the first save. */
+  /** The bank's ledger as saved on disk, or undefined before the first save. */
   books(id: NodeId = 'bank'): Books | undefined {
     return this.world.cellsOnDisk(id)['books'] as unknown as Books | undefined;
   }
 
-  /** Whether a call is among the most recent entries in the books on disk. */
+  /** Whether a call appears in the saved ledger. Searches only the most recent entries. */
   isExecuted(memo: string, id: NodeId = 'bank'): boolean {
     return this.books(id)?.lastPage.some((entry) => entry.memo === memo) ?? false;
   }

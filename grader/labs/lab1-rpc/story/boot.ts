@@ -2,7 +2,7 @@ import type { BootNode, Plain } from '#harness';
 import type { NodeConfig } from '../../../../labs/lab1-rpc/node.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 
-/** The node settings that a scenario chooses. `stepped` is reserved for the monitors. */
+/** The node settings that a scenario can choose. The grader supplies the `stepped` hook itself. */
 export type NodeOptions = Omit<NodeConfig, 'stepped'>;
 
 /** Returns the boot function for a node whose role is a bank, a client, or both. */

@@ -1,6 +1,7 @@
 /**
- * The end of a Lab 1 scenario. It only makes calls: `answers-eventually` fails the run long
- * before one could return `unknown`, and `results-match-ledger` checks the values.
+ * The final check, which runs at the end of a Lab 1 scenario. It makes calls but asserts nothing,
+ * because the rules do the checking: `answers-eventually` reports an unanswered call long before it
+ * times out, and `results-match-ledger` reports a wrong value.
  */
 import type { Millis, NodeId } from '#harness';
 import { DEADLINE } from '../../../../labs/lab1-rpc/types.ts';
@@ -9,11 +10,17 @@ import type { BankStory } from './bank-story.ts';
 import { chooseLateFaults } from './setup.ts';
 import type { DrawnCall } from './wide-calls.ts';
 
-/** With a slower bank, a correct program may miss the four-second limit for an answer. */
+/**
+ * The final check is skipped if a bank's think time exceeds this, because even a correct program
+ * could then miss the four-second deadline for answering a call.
+ */
 const MAX_THINK: Millis = 500;
 /** If a node has many clients, only the first few and the last make a call. */
 const MAX_CLIENTS = 4;
-/** `paid-once` checks at each save that no payment is dropped, so a sample is enough. */
+/**
+ * How many payments to resubmit. A sample is enough, because `paid-once` already checks every save
+ * for lost payments.
+ */
 const MAX_PAYMENTS = 8;
 const DEPOSIT = { method: 'deposit', args: { account: 'alice', amount: 1 } } as const;
 
@@ -23,7 +30,8 @@ export async function runFinalCheck(story: BankStory, scenario: Scenario): Promi
   const step = lastStepOf(scenario);
   story.isEnding = true;
   const hasSlowBank = story.inventory.listNodes(({ think = 0 }) => think > MAX_THINK).length > 0;
-  // Ending the faults starts a deadline that a slow bank or a client without retries would miss.
+  // Once the faults end, pending calls must be answered within a deadline. A slow bank or a client
+  // that doesn't retry yet could miss it, so wait for those calls first.
   if (hasSlowBank || step < 'A3') {
     await story.waitForCalls();
     if (hasSlowBank) return warnSkipped(story, `a bank's think time exceeds ${MAX_THINK} ms`);
@@ -35,7 +43,7 @@ export async function runFinalCheck(story: BankStory, scenario: Scenario): Promi
   await story.waitForCalls(DEADLINE);
   const routes = listRoutes(story);
   if (routes.length === 0) warnSkipped(story, 'no running client can reach a running bank');
-  // These calls come first, because a restart could revive a client or server that is stuck.
+  // Make these calls before restarting any node, since a restart could hide a hang.
   for (const route of routes) await completeCall(story, route, DEPOSIT);
   const hadFaults = await injectLateFaults(story, scenario);
   if (step >= 'D3') await readOutcomes(story);
@@ -75,7 +83,10 @@ function listRoutes(story: BankStory): Route[] {
   });
 }
 
-/** An owner can be read only by replacing it, and a payment only by submitting it again. */
+/**
+ * Returns calls that read back a bank's data. Owners and payments have no read method, so we call
+ * `setOwner`, which returns the previous owner, and resubmit the payments.
+ */
 function listReads({ inventory }: BankStory, bank: NodeId): DrawnCall[] {
   const { accounts, ownedAccounts, payments } = inventory.dataAt(bank);
   const owner = 'auditor';
@@ -96,13 +107,13 @@ async function readOutcomes(story: BankStory): Promise<void> {
       if (forgotten.has(intent) || !isUp(story, node)) continue;
       let isAnswered = false;
       void story.outcome(node, intent).then(() => (isAnswered = true));
-      // The scenario's own tasks may still forget the intent, in which case no answer is required.
+      // Stop waiting if a background task calls `forget`, since the client then needn't answer.
       await story.until(() => isAnswered || forgotten.has(intent));
     }
   }
 }
 
-/** Returns whether this seed has any late faults. */
+/** On some seeds, replays old messages, possibly after restarting nodes. Returns true if it did. */
 async function injectLateFaults(story: BankStory, scenario: Scenario): Promise<boolean> {
   const { restarts, repeatsMessages } = chooseLateFaults(story, scenario);
   if (!repeatsMessages) return false;
@@ -113,7 +124,8 @@ async function injectLateFaults(story: BankStory, scenario: Scenario): Promise<b
   }
   story.note('Late duplicates of earlier messages arrive.');
   for (const copy of story.lateCopies) copy.release();
-  // A server may work on duplicates one at a time, which must not count against the next call.
+  // Wait until even a server that handles one request at a time has worked through the duplicates,
+  // so that the backlog doesn't make the next call miss its deadline.
   const thinkTimes = [...story.inventory.nodes.values()].map(({ think = 0 }) => think);
   await story.sleep(100 + story.lateCopies.length * Math.max(0, ...thinkTimes));
   return true;

@@ -1,4 +1,7 @@
-/** Picks the state to show in a failure report: the ledger, or a call's or client's saved data. */
+/**
+ * Chooses which saved state to show in a failure report: either the ledger, or the records for the
+ * call or client involved.
+ */
 import type { Plain } from '#harness';
 import {
   describeSavedChange,
@@ -8,7 +11,7 @@ import {
 } from '../../../kit/state-changes.ts';
 import { isFields, type Fields } from '../../../kit/values.ts';
 
-/** A shorter string could match part of an ID by coincidence. */
+/** The minimum length of a client name. Shorter strings could match an ID by coincidence. */
 const MIN_NAME_LENGTH = 4;
 
 /** Violations of these rules don't depend on the server's state. */

@@ -1,4 +1,4 @@
-/** What varies by seed in Lab 1's scenarios. `drawWrite` varies the kind of call. */
+/** Varies the faults in Lab 1's scenarios by seed. See `drawWrite` for varying the calls. */
 import { createDice, type NodeId } from '#harness';
 import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
 import { ANSWER_DEADLINE } from '../rules/deadlines.ts';
@@ -7,7 +7,7 @@ import type { BankStory } from './bank-story.ts';
 /** A run's nth message is copied with probability COPY_RATE / (n + COPY_RATE). */
 const COPY_RATE = 4;
 
-/** The faults that the final check injects once it has seen that everything works. */
+/** Chooses the faults to inject during the final check, after its first calls have succeeded. */
 export function chooseLateFaults(
   story: BankStory,
   scenario: Scenario,
@@ -23,7 +23,7 @@ export function chooseLateFaults(
   };
 }
 
-/** If the final check will repeat messages, collects a sample of them in `story.lateCopies`. */
+/** Copies a sample of messages into `story.lateCopies`, if the final check will replay them. */
 export function keepCopies(story: BankStory, scenario: Scenario): void {
   const dice = createDice(story.seed, 'late copies');
   let isWanted: boolean | undefined;
@@ -33,15 +33,15 @@ export function keepCopies(story: BankStory, scenario: Scenario): void {
     if (!isWanted || forged || story.isEnding) return;
     if (story.inventory.nodes.get(to)?.server === 'given') return;
     if (!dice.chance(COPY_RATE / (sent++ + COPY_RATE))) return;
-    // Bypass the nemesis, which would release the copy too early, at the next `endAllFaults`.
+    // Bypass the nemesis, or the next `endAllFaults` would release the copy too early.
     const match = { from: node, to, number };
     story.lateCopies.push(story.world.intervene({ kind: 'hold', copy: true }, match));
   });
 }
 
 /**
- * Ends a randomized scenario's faults. On a quarter of the seeds, the `stalled` nodes are paused
- * instead, and the others must answer their calls without them.
+ * Ends a randomized scenario's faults. On a quarter of the seeds, it then pauses the `stalled`
+ * nodes for a while, to check that calls between the other nodes still complete.
  */
 export async function recoverWithout(story: BankStory, stalled: readonly NodeId[]): Promise<void> {
   story.nemesis.stop();

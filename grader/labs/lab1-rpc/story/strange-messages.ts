@@ -1,4 +1,4 @@
-/** Malformed and foreign messages, such as other programs on the same network might send. */
+/** Generates malformed messages, and stray messages from other programs on the same network. */
 import { isFields, type Dice, type NodeId, type Plain } from '#harness';
 import { drawValue, followRun } from '../../../kit/wide/index.ts';
 import type { BankStory } from './bank-story.ts';
@@ -26,7 +26,7 @@ export function drawStrangeMessage(dice: Dice): Plain {
   return { kind: 'request', id: dice.pick(drawNames(dice, 3)), method: 'balance', args, extra };
 }
 
-/** Returns a value of a different type, which therefore can't match the client's format. */
+/** Returns a value of a different type, to guarantee that the field is malformed. */
 const changeType = (value: Plain): Plain => (typeof value === 'number' ? 'x' : 7);
 
 function changeForm(extra: Plain, dice: Dice): Plain {
@@ -36,7 +36,10 @@ function changeForm(extra: Plain, dice: Dice): Plain {
   return field ? { ...extra, [field[0]]: changeType(field[1]) } : null;
 }
 
-/** Until faults end, precedes some requests with a copy that has a malformed `extra`. */
+/**
+ * While faults are active, occasionally copies a request, corrupts the copy's `extra` field, and
+ * delivers it ahead of the original.
+ */
 export function forgeStrangeExtras(story: BankStory, clients: readonly NodeId[]): void {
   const run = followRun(story);
   run.on('send', ({ forged, node, to, message }) => {

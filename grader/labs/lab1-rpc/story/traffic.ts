@@ -1,4 +1,4 @@
-/** Background traffic: applications that keep making calls, and start again after a restart. */
+/** Generates background traffic. Each client keeps making calls, and resumes after a restart. */
 import { exponential, type Millis, type NodeId } from '#harness';
 import type { BankStory } from './bank-story.ts';
 import type { DrawnCall } from './wide-calls.ts';

@@ -57,15 +57,15 @@ type Victims = {
 
 type CallFaults = {
   /**
-   * Waits `busy` ms, then up to 5 s more until there are three results, so that even a slow program
-   * sends replies while the faults are active.
+   * Waits `busy` ms. If fewer than three calls have been answered by then, waits up to 5 s longer,
+   * so that even a slow program sends some replies while the faults are active.
    */
   waitForResults(method?: 'call' | 'outcome'): Promise<void>;
 };
 
 /**
- * Until the calm period begins, injects faults after each kind of event, drops the messages of some
- * calls, and delivers late duplicates.
+ * Injects faults until the calm period begins. Crashes, pauses or disconnects nodes right after
+ * each kind of event, drops some calls' messages, and delivers late duplicates.
  */
 export function harassCalls(story: BankStory, busy: Millis, victims: Victims): CallFaults {
   const { crashing, surviving = [] } = victims;
@@ -76,7 +76,8 @@ export function harassCalls(story: BankStory, busy: Millis, victims: Victims): C
   strikeAfterEachKind(run, { ...limits, victims: [...crashing, ...surviving], harms });
   starveCalls(story, run, busy);
   const copies = keepLateCopies(run, { late: [50, 2 * busy], originals: 0.2, max: 40 });
-  // A message from before a crash does the most harm after the restarted node's first calls.
+  // Replay old messages shortly after a restart. They are most likely to expose a bug once the
+  // restarted node has made a few new calls.
   run.on('start', () => run.soon(busy / 4, () => copies.release(run.dice.integer(1, 6))));
   return {
     async waitForResults(method = 'call') {

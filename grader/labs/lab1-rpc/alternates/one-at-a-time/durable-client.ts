@@ -14,7 +14,7 @@ type Memory = {
   readonly calls: number;
   readonly open: readonly Open[];
   readonly outcomes: readonly (readonly [intent: string, outcome: Result])[];
-  /** Pending intents that were forgotten, so their outcomes will be discarded. */
+  /** Intents that were passed to `forget` while still pending. We discard their outcomes. */
   readonly unwanted: readonly string[];
 };
 

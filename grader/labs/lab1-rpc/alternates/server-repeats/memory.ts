@@ -29,12 +29,12 @@ export function openMemory(env: ServerEnv) {
       Object.entries(all).flatMap(([client, { replies }]) =>
         Object.keys(replies).map((number) => ({ client, number: Number(number) })),
       ),
-    /** Saves the books and the reply atomically. */
+    /** Saves the bank's ledger and the reply in one atomic write. */
     commit(name: CallName, books: Books, reply: Unacknowledged): void {
       const client = clientOf(name);
       const replies = { ...client.replies, [name.number]: reply };
       env.disk.save({ books, memory: { ...all, [name.client]: { ...client, replies } } });
-      // Loaded values are frozen, so the next save doesn't need to copy them.
+      // Reload to get a frozen copy. The next save can reuse frozen values without cloning them.
       all = env.disk.load('memory') as All;
     },
     /**

@@ -35,8 +35,8 @@ export function createServer(env: ServerEnv, service: Service): void {
     const step = await service.begin(method, args);
     working.delete(id);
     const name = nameOf(id);
-    // Check again: the client may have abandoned the call during the await, and won't tell us a
-    // second time.
+    // The client may have abandoned the call during the await. It tells us that only once, so check
+    // again before saving a reply.
     if (memory.isOver(name)) return;
     const { books, value } = step(env.disk.load('books') ?? service.initial);
     const result: Result = { status: 'ok', value };

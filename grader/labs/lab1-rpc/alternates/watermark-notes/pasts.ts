@@ -1,4 +1,4 @@
-/** For each client, a watermark (`floor`) below which calls are done, and the remaining replies. */
+/** The server's reply cache. Replies below a client's watermark (`floor`) are discarded. */
 import type { Plain } from '#harness';
 import { findOwn } from '../../../../../labs/lab1-rpc/bank.ts';
 import type { Result, ServerEnv } from '../../../../../labs/lab1-rpc/types.ts';

@@ -43,7 +43,7 @@ class DurableClient extends DurableRpcClient {
   }
 }
 
-/** Saves its memory on every request, and remembers reads too. */
+/** Writes to disk on every request, and caches the results of reads as well as writes. */
 class Server extends AtMostOnceServer {
   protected override receiveRequest(request: RequestMessage, from: NodeId): void {
     this.env.disk.save({ memory: this.loadMemory() });

@@ -46,7 +46,7 @@ class DurableClient extends DurableRpcClient {
   }
 }
 
-/** Starts late, executes one call at a time, replies late, and keeps results as long as it may. */
+/** Delays requests and replies, runs calls serially, and discards results as late as allowed. */
 class Server extends AtMostOnceServer {
   #queue: Promise<void> = Promise.resolve();
 

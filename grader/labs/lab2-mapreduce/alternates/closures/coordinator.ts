@@ -51,7 +51,7 @@ function save(env: MapReduceEnv, { maps, reduces }: JobState): void {
   env.disk.save({ memory: { map: doneBy(maps), reduce: doneBy(reduces) } satisfies Journal });
 }
 
-/** Picks an unassigned task, or else a backup of the first task that has only one worker. */
+/** Picks an unassigned task. If there is none, picks a task with only one worker to back up. */
 function chooseTask({ maps, reduces, workers }: JobState, now: Millis): Task | undefined {
   const tasks = (allDone(maps) ? reduces : maps).filter((task) => task.doneBy === undefined);
   /** Ignores workers that have been silent too long, since they may have crashed. */

@@ -19,7 +19,7 @@ class Coordinator {
   readonly #leases = new Map<NodeId, Lease>();
   /** Output files are shared, so a reduce task stays completed when its worker crashes. */
   readonly #reduced = new Set<number>();
-  /** When the map phase finished. A reduce task's age excludes the time it waited before then. */
+  /** When the map phase finished. Time before this doesn't count toward a reduce task's age. */
   #mappedAt: Millis = Infinity;
 
   constructor(env: LeaseEnv, plan: Plan, workers: readonly NodeId[]) {

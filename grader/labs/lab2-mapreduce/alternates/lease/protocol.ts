@@ -32,7 +32,7 @@ export type Loan = {
 export interface LeaseProtocol {
   /** Returns null if a newer report has already arrived. */
   Report(args: Report): Loan | null;
-  /** Returns pairs, as JSON, or null if this worker has not mapped that file. */
+  /** Returns one partition of map output as JSON, or null if this worker doesn't have it. */
   Fetch(args: { readonly map: number; readonly partition: number }): string | null;
 }
 

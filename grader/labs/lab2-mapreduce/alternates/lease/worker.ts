@@ -113,8 +113,8 @@ class Worker {
   }
 
   /**
-   * Fetches map output from any worker that has it. If none replies for two lease periods but the
-   * coordinator still lists them, we must be partitioned from them, so we rerun the map locally.
+   * Fetches map output from any worker that has it. If the workers that the coordinator lists don't
+   * reply for two lease periods, assumes a network partition and reruns the map task locally.
    */
   async #fetch(map: number, partition: number): Promise<string> {
     let since = this.#env.now();

@@ -8,13 +8,13 @@ const BACKUP_AFTER: Millis = 500;
 /** The coordinator's record of a worker's latest incarnation. */
 interface Life extends Source {
   lastReport: Millis;
-  /** Cleared only when the worker reports the task, so a retried request gets the same task. */
+  /** The current task. Kept until the worker reports back, so a retry gets the same task. */
   running?: { readonly task: Task; readonly since: Millis } | undefined;
   /** For each map output on this worker, the workers that failed to fetch it. */
   readonly outputs: Map<number, Set<NodeId>>;
 }
 
-/** Only responds to requests. When a worker restarts, its task and map output are forgotten. */
+/** A passive coordinator that workers poll. It forgets a restarted worker's task and map output. */
 class Coordinator {
   readonly #env: PullEnv;
   readonly #plan: Plan;
@@ -75,7 +75,7 @@ class Coordinator {
     return worker.running?.task ?? null;
   }
 
-  /** Offers reduce tasks only if this worker can reach all map output, and otherwise map tasks. */
+  /** Lists map tasks whose output this worker can't fetch or, if there are none, reduce tasks. */
   #listOpenTasks(worker: Life): readonly Task[] {
     const reduces = Array.from({ length: this.#plan.reducers }, (_, index) => index).filter(
       (index) => !this.#reduced.has(index),

@@ -23,7 +23,7 @@ export interface PullProtocol {
     readonly missing: readonly number[];
   }): true;
   ReportLife(args: { readonly life: number }): true;
-  /** Fetches map output from another worker. Returns null if it has restarted or has none. */
+  /** Fetches map output. Returns null if the other worker has restarted or lacks that output. */
   Fetch(args: {
     readonly life: number;
     readonly map: number;
