@@ -11,12 +11,12 @@ import {
 type Cells = { readonly [cell: string]: unknown };
 type LogPosition = readonly [index: Index, term: Term];
 
-/** Most hand-written runs start an election when they need one, not when a timer runs out. */
+/** Ignored by default, because most tests start elections without waiting for a timeout. */
 const TIMER_RULES: ReadonlySet<string> = new Set(['election-timeout', 'starts-election']);
 
 export const createEntry = (term: Term, command: Plain): Entry => ({ term, command });
 
-/** Creates a log cell whose entries follow the position `behind`. */
+/** Creates a log cell. `behind` is the index and term of the snapshot's last entry. */
 export const createLog = (entries: readonly Entry[], behind: LogPosition = [0, 0]): LogCell => ({
   lastIncludedIndex: behind[0],
   lastIncludedTerm: behind[1],

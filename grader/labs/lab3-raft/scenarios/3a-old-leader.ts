@@ -22,15 +22,16 @@ export default defineScenario({
       const above = story.leaderTerm();
       story.note(`${old} leads, and ${way === 'pause' ? 'is paused' : 'is partitioned away'}.`);
       const gone = way === 'pause' ? nemesis.pause(old) : nemesis.isolate(old);
-      // Hold incoming messages, or a tick-based leader would step down before its next heartbeat.
+      // Hold back messages to the old leader. Otherwise, if it sends heartbeats from a periodic
+      // tick, it would learn the new term before sending a stale one.
       const isUnaware = way === 'pause' && seedNumber(story) % 2 === 1;
       const news = isUnaware ? nemesis.hold({ to: old }) : undefined;
       await story.waitForLeader({ above, among: story.otherServers(old), within: 3000 });
       let stale = false;
       story.on('deliver', ({ from, message }) => {
         const term = parseRequest(message)?.args.term ?? 0;
-        // A leader that hears from nobody may step down by itself. In that case, any message from
-        // it satisfies the witness.
+        // A leader that hears from nobody may step down by itself and never send a stale request.
+        // In those runs, accept any message from it.
         const leads = isFromLeader(message) && term < story.highestTerm();
         stale ||= from === old && (leads || way === 'isolate' || isUnaware);
       });

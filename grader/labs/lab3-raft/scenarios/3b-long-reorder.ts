@@ -8,7 +8,7 @@ import {
 } from '#kit/lab3';
 
 const BUSY = 1300;
-/** A reply counts as late if its call number is more than this far behind the newest reply's. */
+/** A reply is late if it is overtaken by the reply to a request more than this many calls later. */
 const LATE = 20;
 
 export default defineScenario({

@@ -32,7 +32,8 @@ async function deposeAndRejoin(
   cut?.end();
   paused?.end();
   if (cut && isNthSeed(story, 2)) {
-    // Make sure that even a slow leader steps down because of a reply, not a conflicting entry.
+    // Block the new leader's AppendEntries for a while, so that the old leader learns the new term
+    // from a reply even if it is slow.
     const unheard = nemesis.drop(matchRequests('AppendEntries', { to: old }));
     await story.sleep(200);
     unheard.lift();

@@ -18,7 +18,8 @@ export default defineScenario({
   async run(story) {
     startWithPuppets(story);
     const length = story.dice.integer(2, 6);
-    // The seeds combine a short or conflicting log with requests that carry zero entries or one.
+    // The seeds cover four cases: n1's log is either too short or conflicting, and the request is
+    // either a heartbeat or carries one entry.
     if (seedNumber(story) % 4 >= 2)
       await new PuppetLeader(story, 'n3', 1, repeatTerm(length, 1)).append(0, length);
     const count = seedNumber(story) % 2;

@@ -9,7 +9,10 @@ import {
 
 type Cause = 'trimming' | 'installing';
 
-/** Crashes a server during or right after the first save for a snapshot it takes or receives. */
+/**
+ * Waits for a server to take or receive a snapshot, then crashes it during or just after its next
+ * save.
+ */
 function crashAtSave(story: RaftStory, node: NodeId, cause: Cause): { disarm(): void } {
   const at = story.dice.pick(['save', 'durable'] as const);
   let armed = cause === 'trimming';

@@ -22,7 +22,8 @@ export default defineScenario({
       story.note(`${away} is cut off, and receives a snapshot when it reconnects.`);
       const cut = nemesis.isolate(away);
       for (let n = dice.integer(9, 14); n > 0; n--) await reachAgreement(story, 2);
-      // Copy the first snapshot of each term, since the server may reject the earliest as stale.
+      // Keep a copy of the first InstallSnapshot in every term. One copy isn't enough, since the
+      // server may reject the earliest request for its stale term.
       const terms = new Set<number>();
       const where = ({ term }: { term: number }): boolean => terms.size < terms.add(term).size;
       const copy = nemesis.holdCopy(matchRequests('InstallSnapshot', { to: away, where }));

@@ -35,7 +35,8 @@ export default defineScenario({
     story.witness('answered', await (reads[1] ?? false));
     await story.sleep(dice.between(0, 600));
     cut.end();
-    // The replies to `old` must not confirm this read, since their senders know of the new leader.
+    // `old` can reach the others again, but they are in a newer term, so it must not treat their
+    // replies as confirming this read.
     void readFrom(story, old);
     await story.healCluster();
     const last = await story.proposeToLeader();

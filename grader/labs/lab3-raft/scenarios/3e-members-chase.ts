@@ -47,7 +47,7 @@ export default defineScenario({
       change(leader);
       read(leader);
     };
-    // A long-lived leader gets to make many changes in a row.
+    // In some runs, leave the leader in place long enough to make many changes in a row.
     const reign = dice.pick([400, 1500, 10_000]);
     story.witness('leaders', (await chaseCluster(story, { for: BUSY, reign, onCutOff })) >= 2);
     await story.healCluster();

@@ -47,8 +47,8 @@ export default defineScenario({
     const { dice, nemesis } = story;
     const ids = story.startServers(5, { members: 3, preVote: true, snapshotEvery: 8 });
     nemesis.makeUnreliable();
-    // Under a full mix of faults, a second leader rarely gets to make a change, so some runs just
-    // crash the first leader.
+    // With random faults, few runs reach a membership change under a second leader. To cover that
+    // case, some runs crash the first leader instead.
     const kinds = ['crash', 'pause', 'isolate', 'halves', 'bridge', 'one-way'] as const;
     let isWaiting = !dice.chance(0.7);
     if (isWaiting) void crashLeader(story);

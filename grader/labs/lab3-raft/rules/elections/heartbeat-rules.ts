@@ -21,10 +21,16 @@ const MAX_SILENCE = 3 * HEARTBEAT_INTERVAL;
 const MAX_FIRST_HEARTBEAT_DELAY = 0.6 * HEARTBEAT_INTERVAL;
 /** A leader has no reason to step down if a majority has replied within this time. */
 const RECENT_REPLY_TIME = 2 * HEARTBEAT_INTERVAL;
-/** If winning takes longer than this, the candidate may be about to start a new election. */
+/**
+ * The first heartbeat is checked only if the election was won within this time. A slower candidate
+ * may already be about to start another election.
+ */
 const RECENT_CAMPAIGN_TIME = 4 * HEARTBEAT_INTERVAL;
 
-/** How long a sleep between heartbeats may last if it began while the clock was slow. */
+/**
+ * How far back to look for a slow clock. If the leader went to sleep while its clock was slow, its
+ * next heartbeat is late even if the clock has since been corrected.
+ */
 const MAX_EARLIER_SLEEP = 10 * HEARTBEAT_INTERVAL;
 
 /** A simulation time, and the server's `awakeTime` at that point. */
@@ -61,8 +67,9 @@ class Leadership {
   }
 
   /**
-   * Returns the server's awake time since the given moment, at its slowest clock rate. Returns 0
-   * after a long pause, because a leader that has seen no replies for that long may step down.
+   * Returns how long the server has been running since the given moment, assuming its slowest
+   * recent clock rate. Returns 0 if it had a long pause: a paused leader sees no replies, so it is
+   * allowed to step down.
    */
   ownTimeSince({ at, awakeTime }: ServerMoment, now: Millis): Millis {
     const own = this.server.awakeTime(now) - awakeTime;
@@ -204,7 +211,10 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     this.report('sends-heartbeats', server.id, text, [citeRequest(last.request), ...refused, now]);
   }
 
-  /** Describes the silent leader's other activity and missing replies. Begins with a space. */
+  /**
+   * Describes what else the leader did while its heartbeat was overdue, and which followers hadn't
+   * replied. The text begins with a space.
+   */
   #describeSilence({ server, lastSentTo, lastReplyFrom }: Leadership, since: Millis): string {
     const sent = [...lastSentTo].filter(([, { at }]) => at > since).map(([to]) => to);
     const proposal = this.#lastProposal;

@@ -1,7 +1,7 @@
 /**
- * Computes the highest index that a server can know to be committed, from the snapshot it started
- * with and the leaders' requests and acknowledgments it has received since. Committing beyond that
- * index is a bug, even if the entry happens to be committed.
+ * Computes the highest index that a server can know to be committed. The server's only sources are
+ * its snapshot at startup, requests from leaders and acknowledgments from followers. Committing
+ * beyond that index is a bug, even if the entry happens to be committed.
  */
 import type { Millis, NodeId } from '#harness';
 import type { Index, Term } from '../../../../../labs/lab3-raft/types.ts';
@@ -11,7 +11,7 @@ import type { DeliveredRequest, NodeEvent } from './requests.ts';
 
 /** What the server has learned from one term's leader. */
 type LeaderClaims = {
-  /** The highest commit index that the leader has announced. `event` is that request's delivery. */
+  /** The highest leaderCommit received from this leader, and the event that delivered it. */
   commit: Index;
   event: NodeEvent | undefined;
   /** The last entry that is known to agree with the leader's log. */
@@ -138,9 +138,9 @@ export class CommitKnowledge {
   }
 
   /**
-   * Returns the highest index that the server may treat as committed. Each term allows min(highest
-   * leaderCommit up to that term, last matching entry). An unanswered request counts as a match if
-   * `plausible` returns true for it.
+   * Returns the highest index that the server may treat as committed. For each term, it may commit
+   * up to the highest leaderCommit of that term or an earlier one, but only as far as its log
+   * matches that term's leader. An unanswered request counts as a match if `plausible` accepts it.
    */
   committedBound(plausible: (delivery: DeliveredRequest) => boolean): Index {
     let commit = 0;

@@ -18,8 +18,9 @@ export type ObservedEntry = {
 };
 
 /**
- * How an entry compares with those seen so far. It conflicts with one at the same index and term if
- * the command differs (`other-command`) or the previous entry's term does (`other-past`).
+ * The result of comparing an entry with the one recorded at the same index and term.
+ * `other-command` means that their commands differ, and `other-past` means that the entries before
+ * them have different terms.
  */
 export type EntryVerdict = 'new' | 'known' | 'other-command' | 'other-past';
 
@@ -93,7 +94,10 @@ export class CommittedPrefix {
     return undefined;
   }
 
-  /** Records that `node`, while in `term`, has saved the log up to an entry from that term. */
+  /**
+   * Records that `node` has saved its log up to `index`. Both the server's current term and the
+   * term of that entry must be `term`.
+   */
   recordAccepted(term: Term, node: NodeId, index: Index, servers: number, at: Millis): void {
     let all = this.#accepted.get(term);
     if (!all) this.#accepted.set(term, (all = new Map()));

@@ -17,7 +17,10 @@ export class LastSuccesses {
     byFollower.set(from, delivered);
   }
 
-  /** Returns the last success's arrival time and acknowledged index, if it was in `term`. */
+  /**
+   * Returns when the follower's last successful reply arrived, and the index that it acknowledged.
+   * Returns undefined unless the request was sent in `term`.
+   */
   find(leader: NodeId, follower: NodeId, term: Term): { at: Millis; index: Index } | undefined {
     const success = this.#successes.get(leader)?.get(follower);
     if (success?.request.method !== 'AppendEntries') return undefined;
@@ -25,7 +28,7 @@ export class LastSuccesses {
     return asked === term ? { at: success.at, index: prevLogIndex + entries.length } : undefined;
   }
 
-  /** Cites the follower's last success, if it acknowledged entries up to exactly `index`. */
+  /** Cites the follower's last successful reply, if it acknowledged exactly `index`. */
   prove(leader: NodeId, follower: NodeId, index: Index): Evidence[] {
     const success = this.#successes.get(leader)?.get(follower);
     if (success?.request.method !== 'AppendEntries') return [];

@@ -1,6 +1,9 @@
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
 
-/** Returns the highest index on a majority of servers, or 0 if `indexes` has too few values. */
+/**
+ * Given each server's last index, returns the highest index that a majority has reached. For
+ * example, [7, 5, 2] gives 5 for three servers. Returns 0 if `indexes` has too few values.
+ */
 export function majorityIndexOf(indexes: readonly Index[], servers: number): Index {
   // This runs on every acknowledgment, and for so few values counting is faster than sorting.
   let highest = 0;

@@ -50,7 +50,10 @@ export class RunFacts {
     this.leaders.record(term, event);
   }
 
-  /** Records that `node`, while in `term`, has saved the log up to an entry from that term. */
+  /**
+   * Records that `node` has saved its log up to `index`. Both the server's current term and the
+   * term of that entry must be `term`.
+   */
   recordAccepted(term: Term, node: NodeId, index: Index, at: Millis): void {
     if (this.serverNames.length > 0 && !this.members)
       this.committed.recordAccepted(term, node, index, this.serverNames.length, at);

@@ -15,7 +15,7 @@ export type SentReply = ReplyBody & {
   readonly at: Millis;
 };
 
-/** A reply that has reached the caller while the call was still open. */
+/** A reply that arrived while the caller was still waiting for it. */
 export type DeliveredReply = ReceivedReply & { readonly server: ServerState };
 
 /** A save that has reached the disk. `before` is the disk's previous state. */

@@ -29,7 +29,10 @@ export class ServiceHistory {
     if (typeof sum === 'number') this.#sums[index] ??= sum;
   }
 
-  /** Checks data that should be the state after an index. Returns undefined if it is correct. */
+  /**
+   * Compares a snapshot's data with the expected service state at `index`. Returns a description of
+   * the mismatch, if any.
+   */
   findDataError(index: Index, data: Plain): string | undefined {
     const sum = this.#sums[index];
     if (sum === undefined) return undefined;

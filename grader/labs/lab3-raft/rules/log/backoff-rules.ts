@@ -46,7 +46,7 @@ const describeLastSuccess = (follower: NodeId, success: { at: Millis; index: Ind
 export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   readonly #refused = new Map<string, { count: number; at: Millis; first: NodeEvent }>();
   readonly #lastRefusalTimes = new Map<string, Millis>();
-  /** By follower: its last refusal of a prevLogIndex that its snapshot covers. */
+  /** Each follower's last reply that refused a prevLogIndex inside its own snapshot. */
   readonly #coveredRefusals = new Map<NodeId, SentReply>();
   /** Snapshots in flight, by `followerKey`: the send time and the number of refusals since. */
   readonly #installing = new Map<string, { readonly at: Millis; refused: number }>();
@@ -76,8 +76,8 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   /**
-   * Whether a refused request is excused as a heartbeat sent while a snapshot is in flight. Only a
-   * plausible number of heartbeats is excused.
+   * Whether a refused request was probably just a heartbeat sent while a snapshot was in flight.
+   * Returns false once there have been more refusals than heartbeats could explain.
    */
   #isHeartbeatDuringInstall(link: string, request: SentRequest, now: Millis): boolean {
     const install = this.#installing.get(link);
@@ -137,8 +137,8 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
       describeNeededSnapshot(server, from, prevLogIndex) ||
       describeHint('conflictIndex' in reply ? reply.conflictIndex : undefined, prevLogIndex);
     const success = this.#successes.find(server.id, from, term);
-    // With no other cause to report, point to the last entry that the follower acknowledged, since
-    // the leader could always have fallen back to it.
+    // If no other cause was found, mention the last entry that the follower acknowledged. The
+    // leader could have retried from there.
     const isAhead = !cause && success !== undefined && success.index < prevLogIndex;
     const text =
       `${server.id} kept sending prevLogIndex ${prev} to ${from} for ${formatMs(at - first.at)}, ` +

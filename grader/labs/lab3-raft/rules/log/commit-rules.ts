@@ -67,7 +67,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   /** The first command that any server applied at each index. */
   readonly #firstApplied = new Map<Index, { command: Command; row: Evidence }>();
 
-  /** By leader: the last acknowledgment that it received. */
+  /** The last acknowledgment that each leader received. */
   readonly #lastAck = new Map<NodeId, DeliveredReply>();
 
   recordReply(delivered: DeliveredReply): void {
@@ -102,8 +102,8 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   // ---- tells-commit-index ----
 
   /**
-   * Checks that leaderCommit covers what the leader applied before its election. A leader may cap
-   * it at the index that the follower has acknowledged.
+   * Checks that leaderCommit is at least the last index that the leader applied before it was
+   * elected. The leader may, however, cap leaderCommit at the follower's last acknowledged index.
    */
   checkSentCommitIndex(
     server: ServerState,

@@ -9,7 +9,10 @@ import type { RunWatcher } from '../facts/run-watcher.ts';
 import type { RuleContext } from '../rule-texts.ts';
 
 const RULES = ['follows-commit'] as const;
-/** The same limit as for `makes-progress`, counting only time in which the server can run. */
+/**
+ * How long a follower may take to apply a committed entry, counting only the time when it can run.
+ * `makes-progress` has the same limit.
+ */
 const MAX_DELAY: Millis = 1500;
 
 function watch(context: RuleContext<typeof RULES>): RunWatcher {

@@ -72,7 +72,7 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     if (verdict !== 'known') this.#reportMismatch(saved, { index, term: entry.term }, verdict, now);
   }
 
-  /** Reports an entry that has moved by one index within the log. Returns whether it has. */
+  /** Reports a violation and returns true if the save shifted this entry by one index. */
   #reportIfShifted({ server, before }: DurableSave, index: Index, now: Evidence): boolean {
     const { id, view } = server;
     const entry = view.entryAt(index);

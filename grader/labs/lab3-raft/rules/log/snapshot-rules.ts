@@ -35,8 +35,8 @@ type Context = RuleContext<typeof RULES>;
 type InstallRequest = SentRequest & { readonly method: 'InstallSnapshot' };
 
 /**
- * The number of resends of an acknowledged snapshot that triggers a violation. It leaves room for
- * sends that were already under way.
+ * Resending an acknowledged snapshot this many times is a violation. A few resends are tolerated,
+ * since they may have been under way when the acknowledgment arrived.
  */
 const MAX_RESENDS = 6;
 
@@ -241,8 +241,8 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
   // ---- apply-committed during InstallSnapshot ----
 
   /**
-   * Reports applying an entry from a log that conflicts with an incoming snapshot. The follower
-   * must "discard the entire log" (Figure 13, step 7).
+   * Reports a follower that applies an entry from its old log after receiving a conflicting
+   * snapshot. It must "discard the entire log" (Figure 13, step 7).
    */
   checkLogDiscarded({ id, view, pending }: ServerState, index: Index, event: NodeEvent): void {
     const own = view.entryAt(index);

@@ -1,7 +1,7 @@
 /**
- * Checks that the cluster eventually recovers. This backs up the other liveness rules, which excuse
- * a cluster whenever its leader or membership changes. Its deadlines are generous, but only a fault
- * restarts them.
+ * Checks that the cluster eventually recovers. The other liveness rules allow more time whenever
+ * the leader or membership changes, so they can miss a cluster that never settles. This rule has
+ * longer deadlines, but restarts them only after a fault.
  */
 import type { Millis } from '#harness';
 import type { Command, Index, Term } from '../../../../../labs/lab3-raft/types.ts';
@@ -22,27 +22,27 @@ import { proveStuck, ReplicationTrail } from './explain-stuck.ts';
 const RULES = ['cluster-recovers'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** This limit is long because, in a bare majority, only one server may be able to win. */
+/** Generous, because a bare majority may contain just one server that can win an election. */
 const MAX_TIME_WITHOUT_LEADER: Millis = 15_000;
 export const MAX_STALL: Millis = 5000;
-/** The limit on consecutive terms whose accepted entries are replaced after an election. */
+/** How many leaders in a row may accept commands that are then lost in the next election. */
 const MAX_WASTED_TERMS = 5;
 const CHECK_INTERVAL: Millis = 500;
 
 /** What has happened since the last fault. */
 class CalmPeriod {
   readonly since: Millis;
-  /** When each server last sent or received a leader's request. */
+  /** When each server last sent or received AppendEntries or InstallSnapshot. */
   readonly ledAt = new Map<ServerState, Millis>();
   readonly elections: Election[] = [];
-  /** Each term's first proposal since the cluster last completed one. */
+  /** The first proposal accepted in each term. Cleared as soon as any of them completes. */
   readonly proposals = new Map<Term, AcceptedProposal>();
   /** The servers that are behind leaderCommit, and when they last advanced. */
   readonly stalls = new Map<ServerState, { applied: Index; since: Millis; sent: SentRequest }>();
   /** The newest leader's last request, and its highest leaderCommit. */
   request: SentRequest | undefined;
   commit: Index = 0;
-  /** The first in the leader's current streak of refused proposals. */
+  /** The first proposal that the leader has refused since it last accepted one. */
   refusal: NodeEvent | undefined;
 
   constructor(since: Millis) {

@@ -19,7 +19,10 @@ export function describeTermSource({ source }: ReceivedTerm): string {
   return `${source.request.method} from ${source.request.from}`;
 }
 
-/** The role of a server before it learned of its newest term, unless it was a follower. */
+/**
+ * Describes the server's role before its newest term, such as 'led term 3'. Returns undefined if it
+ * was a follower.
+ */
 function describeFormerRole(server: ServerState): string | undefined {
   const latest = server.receivedTerms.at(-1);
   if (!latest) return undefined;
@@ -30,7 +33,7 @@ function describeFormerRole(server: ServerState): string | undefined {
   return asked > 0 && asked < latest.term ? `was a candidate in term ${asked}` : undefined;
 }
 
-/** Says whether a save in progress could still hold the data that is missing from `cell`. */
+/** Describes the server's current or last save, to help explain why `cell` is out of date. */
 export function describeOpenSave(server: ServerState, now: Millis, cell: string): string {
   const { openSaves, lastSavedAt, lastSavedCells } = server;
   if (openSaves > 0) return 'A save has started but not finished.';
@@ -41,8 +44,8 @@ export function describeOpenSave(server: ServerState, now: Millis, cell: string)
 }
 
 /**
- * Points out if `index` equals the server's last log index, commit index or last applied index,
- * since the program may have mixed them up. Begins with a space.
+ * Returns a hint if `index` equals the server's last log index, commit index or last applied index,
+ * since the program may have used the wrong variable. The hint begins with a space.
  */
 export function describeIndexSource(
   { id, lastApplied, view, knowledge }: ServerState,
@@ -139,8 +142,8 @@ export function describeRequestOrder(
 }
 
 /**
- * Returns a hint that explains why the server's likely reason for refusing a vote isn't valid.
- * Begins with a space.
+ * Guesses why the server refused a vote, and explains why that reason isn't valid. The text begins
+ * with a space.
  */
 export function describeVoteRefusal(
   { server, delivery: { request, at }, reply }: SentReply,
@@ -183,7 +186,10 @@ export function describeNeededSnapshot(
   );
 }
 
-/** Returns a hint if the entry at `index` was sent for, or used to be at, a different index. */
+/**
+ * Returns a hint if the entry at `index` belongs at a different index, according to either the
+ * leader's request or the previous version of the log.
+ */
 export function describeOtherPlace(
   { pending, view }: ServerState,
   before: LogView,

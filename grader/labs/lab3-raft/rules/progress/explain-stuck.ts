@@ -16,7 +16,7 @@ export type WaitingEntry = {
   readonly leader: ServerState;
   readonly term: Term;
   readonly index: Index;
-  /** The servers whose copies count. */
+  /** The servers that count toward a majority. */
   readonly voters: readonly NodeId[];
 };
 

@@ -1,7 +1,7 @@
 /**
- * Opt-in efficiency rules, with limits set by the scenario. The `roundTrips` option limits a
- * follower's sequential refusals to one leader, and `logEntries` limits the length of a saved log.
- * See `message-budgets.ts` for the limits on messages.
+ * Opt-in efficiency rules, with limits set by the scenario. `roundTrips` limits how many round
+ * trips a leader may need to find where a follower's log matches its own. `logEntries` limits the
+ * length of a saved log. See `message-budgets.ts` for the limits on messages.
  */
 import type { Millis, Plain } from '#harness';
 import type { RuleContext } from '../rule-texts.ts';

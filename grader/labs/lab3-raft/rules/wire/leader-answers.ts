@@ -21,8 +21,8 @@ const MAX_TIME_TO_STOP: Millis = 2 * HEARTBEAT_INTERVAL;
 const MAX_TRANSFER_TIME: Millis = 1.2 * ELECTION_TIMEOUT_MAX;
 
 /**
- * A result in which a server denied being the leader. It is a violation if the server then
- * continues to lead the same term.
+ * A call that a server answered by saying that it isn't the leader. This becomes a violation if the
+ * server goes on acting as leader in the same term.
  */
 type Denial = EventMoment & {
   readonly rule: (typeof RULES)[number];

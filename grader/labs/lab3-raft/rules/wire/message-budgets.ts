@@ -31,7 +31,7 @@ function watch(context: Context): RunWatcher[] {
 
 // ---- Totals for the run ----
 
-/** Entries that were sent to a server that had acknowledged them. */
+/** Entries that the leader sent again after the follower had acknowledged them. */
 type ResentEntries = {
   readonly request: SentRequest;
   readonly first: Index;
