@@ -107,7 +107,7 @@ const describeValue = ([key, value]: readonly [Key, Value]): Chip => ({
   text: `${shorten(key)} = ${formatValue(value)}`,
 });
 
-/** Returns a chip for each key that has a value. */
+/** Returns a chip (a small label in the state panel) for each key that has a value. */
 export const describeData = (data: Store['data']): Chip[] =>
   Object.entries(data)
     .filter(([, value]) => value !== null)
@@ -144,7 +144,10 @@ function describeNode(
   return { ...card, lines: [...card.lines, ...(store ? describeStore(store, shownValues) : [])] };
 }
 
-/** Lab 3's checks, adapted: Lab 4 reports Raft's results as `proposed` probes, not as returns. */
+/**
+ * Lab 3's checks, with the `return` rules moved to `proposed`. In Lab 4, the result of a Raft
+ * proposal appears in the trace as a `proposed` probe instead of a `return` event.
+ */
 const RAFT_CHECKS = Object.fromEntries(
   Object.entries(raftView.checks ?? {}).map(([subject, rules]) => [
     subject === 'return' ? 'proposed' : subject,

@@ -3,7 +3,10 @@ import { OVER_256, isNthSeed } from '#kit/wide';
 
 const REQUESTS = 20;
 
-/** Sends hundreds of concurrent puts on seed 2, and puts that are easy to confuse on seed 3. */
+/**
+ * On seed 2, sends hundreds of concurrent puts. On seed 3, sends puts that look identical if a
+ * program joins the key and value into one string.
+ */
 async function sendBurst(story: KvStory, leader: string): Promise<void> {
   const many = Array.from({ length: isNthSeed(story, 2) ? OVER_256 : 0 }, (_, i) => {
     return { op: 'put', key: `k${i % 65}`, value: story.nextValue() } as const;

@@ -19,7 +19,8 @@ export default defineScenario({
     await story.sleep(20);
     story.restart(...servers);
     if (!(await story.makeLeader('n1'))) return;
-    // Committing the first new entry also applies the old ones again, while these requests wait.
+    // When the first new entry commits, n1 also replays the entries from before the restart. It
+    // must not use their results to answer the requests below.
     story.witness('again');
     await Promise.all([story.askAppend('c2', 'n1'), story.askGet('c1', 'n1')]);
     await story.askAppend('c2', 'n1');

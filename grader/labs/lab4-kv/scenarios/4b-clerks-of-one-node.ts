@@ -25,7 +25,8 @@ export default defineScenario({
     await story.sleep(20);
     await writeTwice();
     story.witness('restarted');
-    // A call that returned unknown may have been executed, so the next needs a new sequence number.
+    // A call that returns `unknown` may still have been executed, so the clerk must use a new
+    // sequence number for its next call.
     const lostReplies = story.nemesis.drop(matchClientReplies({ to: 'c2' }));
     await story.put('c2', { within: 400 });
     lostReplies.lift();

@@ -32,7 +32,7 @@ export default defineScenario({
       await standStill(story, servers);
       await story.makeLeader(leader);
     }
-    // Restore the value that the cas expects, or executing its duplicate would have no effect.
+    // Restore the value that the cas expects, so that we notice if the duplicate is executed.
     await (operation.op === 'cas' ? story.put('c2', {}, first) : story.append('c2'));
     story.witness('late', copy.count > 0 && story.isLeader(leader));
     copy.release();

@@ -28,7 +28,7 @@ export default defineScenario({
     copy.lift();
     loss.lift();
     const outcome = await taken;
-    // c1 releases the lock only if it was told that it had acquired it.
+    // c1 releases the lock only if the reply says that its cas succeeded.
     if (outcome.status === 'ok' && outcome.answer === null)
       await story.cas('c1', 'c1.', null, { key: 'lock' });
     // c2 was told that it didn't get the lock, so a late duplicate must not acquire it.

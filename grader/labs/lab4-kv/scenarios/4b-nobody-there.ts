@@ -41,7 +41,7 @@ export default defineScenario({
 
 /** A clerk must keep retrying, with a bounded backoff, however long the servers are down. */
 async function callDuringOutage(story: KvStory): Promise<void> {
-  // With a timeout of 300 ms, the longest outage takes more than a thousand tries.
+  // The 340 s outage forces over 1,000 attempts from a clerk that retries every 300 ms.
   const outage = isNthSeed(story, 2) ? 340_000 : drawDuration(story.dice, 4000, 150_000);
   story.crash(...story.serverIds);
   const calls = [story.get('c1', { within: outage + 10_000 }), story.get('c2')];
@@ -50,7 +50,10 @@ async function callDuringOutage(story: KvStory): Promise<void> {
   await Promise.all(calls);
 }
 
-/** Lets c3 register late and drops its put. Both requests must fit within one deadline. */
+/**
+ * Delays c3's registration and then drops its put. The call's deadline covers both requests, so the
+ * clerk must not reset it after registering.
+ */
 async function callWhileUnreachable(story: KvStory): Promise<void> {
   const { nemesis } = story;
   const lost = nemesis.drop(matchClientRequests({ from: 'c3' }));

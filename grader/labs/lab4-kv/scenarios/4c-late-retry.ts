@@ -28,7 +28,7 @@ export default defineScenario({
     // Isolate c1, so that none of its retries enters the log after the snapshot.
     const mute = nemesis.isolate('c1');
     await writeUntilSnapshot(story, servers, () => Promise.all([story.put('c2'), story.put('c3')]));
-    // This session is newer than the snapshots.
+    // Open a session that isn't in the snapshots saved so far.
     await story.append('c4', { key: 'y' });
     story.crash(...servers);
     await story.sleep(20);

@@ -46,12 +46,12 @@ export default defineScenario({
     for (let clerk = 0; clerk < CLERKS; clerk++) await story.append('c2', { clerk });
     // Give n1 time to catch up, so that it can be elected.
     await story.sleep(200);
-    // The crash would excuse n1 from replying to c1.
+    // Wait for n1 to answer c1's registration first, since a crash would hide a missing reply.
     await story.waitForRegistrations();
     story.crash(...servers);
     await story.sleep(50);
     story.restart(...servers);
-    // No clerk registers until n1 is leader, so c4's registration is its first since the restart.
+    // Elect n1 before c4 calls, so that c4 is the first clerk that n1 registers after restarting.
     if (!(await story.makeLeader('n1'))) return;
     story.witness('again');
     await story.append('c4');

@@ -11,7 +11,10 @@ import {
 } from '#kit/lab4';
 import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
 
-/** Writes more data than fits in a datagram on seed 2, and easily confused keys on seed 3. */
+/**
+ * On seed 2, writes more data than fits in a datagram. On seed 3, writes keys that a program could
+ * mistake for each other.
+ */
 async function writeUnusualData(story: KvStory, leader: string): Promise<void> {
   if (isNthSeed(story, 2)) {
     for (const append of createLongestValue(story, 'long')) await story.call('c1', append);

@@ -27,7 +27,7 @@ export default defineScenario({
     await readWhileBehind(story, dice.between(10, 60), () =>
       writeUntilSnapshot(story, ['n1'], async () => {
         await story.askPut('c1', 'n1');
-        // A server may save its snapshot a little later.
+        // Wait briefly, since a server may not save its snapshot right after applying the entry.
         await story.until(() => snapshotIndexOnDisk(story, 'n1') >= story.lastApplied('n1'), 2);
       }),
     );
@@ -50,7 +50,7 @@ async function readWhileCatchingUp(story: KvStory): Promise<void> {
   await read;
 }
 
-/** Reads from n3 while it is cut off from Raft but can still request a read index. */
+/** Reads from n3 while it can't receive entries or snapshots, but can still get a read index. */
 async function readWhileBehind(story: KvStory, lag: number, write: () => Promise<unknown>) {
   const behind: NodeId = 'n3';
   const cuts = [

@@ -30,7 +30,8 @@ export default defineScenario({
     const keys = drawStoreKeys(dice, 3);
     const operations = new OperationDice(story, keys);
     const write = (client: NodeId, key?: string) => story.call(client, operations.drawWrite(key));
-    // Leave n3 behind at a one- or two-digit index, with or without a snapshot. c3 stays idle.
+    // Vary the number of writes before n3 is partitioned, so that its last index has one or two
+    // digits and it may or may not have a snapshot. c3 makes no calls yet.
     for (let i = dice.pick([3, 6, 35]); i > 0; i--) await write(dice.pick(['c1', 'c2']));
     await story.until(() => story.isApplied(story.lastApplied('n1')), 1000);
     nemesis.beginFault({ kind: 'halves', groups: [['n3'], ['n1', 'n2']] });

@@ -1,4 +1,7 @@
-/** The stages of the final check, some of which Lab 5 reuses. Rules judge all the answers. */
+/**
+ * The stages of the final check, some of which Lab 5 reuses. These functions only send requests.
+ * The rules check whether the replies are correct.
+ */
 import type { Millis, NodeId } from '#harness';
 import type { Key, Operation } from '../../../../labs/lab4-kv/types.ts';
 import { MAX_UNKNOWN_CALLS } from '../rules/progress/recovery-rules.ts';
@@ -14,15 +17,18 @@ type StoreCheck = {
   readonly listServers: () => readonly NodeId[];
   /** Whether the scenario's step requires clerks. */
   readonly hasClerks: boolean;
-  /** Whether it requires duplicate detection. Without that, clerks only read. */
+  /** Whether the step requires duplicate detection. If not, the check uses clerks only to read. */
   readonly hasSessions: boolean;
 };
 
-/** Unless the scenario has left a permanent fault, a rule ends the run before this time is up. */
+/**
+ * How long to keep retrying a request. A liveness rule normally fails the run sooner, so this limit
+ * is only reached if the scenario has left a permanent fault.
+ */
 const MAX_RETRY_TIME: Millis = 60_000;
 const MAX_CATCH_UP_TIME: Millis = 3000;
 const CONCURRENT_READS = 8;
-/** Some clients have hundreds of clerks. */
+/** Limits how many clerks the final check calls, since some clients have hundreds. */
 const MAX_CLERKS_PER_CLIENT = 2;
 
 /** Ends all faults for good, and waits for pending calls and requests. */
@@ -30,7 +36,7 @@ export async function endFaults(story: KvStory): Promise<void> {
   story.nemesis.stop();
   await story.waitForTraffic();
   await story.waitForCalls();
-  // A new log entry could wake a request that would otherwise be stuck.
+  // Wait before sending more requests: a new log entry could unblock a stuck one and hide the bug.
   await story.waitForReplies();
 }
 
@@ -85,7 +91,10 @@ async function readKeys(
   return true;
 }
 
-/** Has each client complete a call, with the clerks whose last call failed if there are any. */
+/**
+ * Completes a call from each client. Prefers clerks whose last call failed, to check that they have
+ * recovered.
+ */
 async function callClerks(story: KvStory, { newKey, hasSessions }: StoreCheck): Promise<void> {
   for (const [i, client] of story.clientIds.entries()) {
     const failed = story.listFailedCalls(client).slice(0, MAX_CLERKS_PER_CLIENT);
@@ -122,8 +131,9 @@ export async function checkStore(story: KvStory, check: StoreCheck): Promise<voi
 }
 
 /**
- * `replicas-agree` can only compare servers that have applied the same entries. A lagging server is
- * only a warning, because progress is measured where Raft calls `apply`, which Lab 3 grades.
+ * Waits for the servers to catch up, then compares their data. `replicas-agree` can only compare
+ * servers that have applied the same entries. A server that stays behind only causes a warning,
+ * because delivering entries to `apply` is Raft's job and is graded in Lab 3.
  */
 export async function compareReplicas(
   story: KvStory,

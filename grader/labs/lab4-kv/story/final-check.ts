@@ -16,14 +16,14 @@ async function checkBareMajority(story: KvStory): Promise<void> {
   const { core, end } = keepBareMajority(story, [story.serverIds]);
   const listServers = (): readonly NodeId[] => sortLeaderFirst(story, core);
   await story.waitForLeader({ among: core });
-  // The read comes first, because a write could rescue a stuck read.
+  // Read before writing, because a write could unblock a stuck read and hide the bug.
   await askUntilAnswered(story, listServers, readNewKey);
   await putUntilAnswered(story, listServers, NEW_KEY);
   await story.waitForTraffic();
   end();
 }
 
-/** Ends a Lab 4 scenario, asking only for what its step requires. */
+/** Runs the final check of a Lab 4 scenario. Tests only the features that its step requires. */
 export async function runFinalCheck(story: KvStory, scenario: Scenario): Promise<void> {
   if (story.serverIds.length === 0) return;
   const [step] = scenario.steps; // The later steps only add rules.

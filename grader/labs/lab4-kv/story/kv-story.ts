@@ -48,15 +48,18 @@ export class KvStory extends RaftStory {
   protected readonly defaultKey: Key = 'x';
   #replyTimeout: Millis = REPLY_TIMEOUT;
   #clientIds: readonly NodeId[] = [];
-  /** For each client that has clerks: those whose last call failed, with that call's key. */
+  /**
+   * The clerks whose last call failed, as client → clerk index → the key of that call. Only clients
+   * that have clerks get an entry.
+   */
   readonly #failedCalls = new Map<NodeId, Map<number, Key>>();
   /** @internal The servers that have appended a command to their logs as leaders. */
   readonly proposers = new Set<NodeId>();
   /** @internal Whether the servers came from `startReadIndexServers`. */
   hasReadIndex = false;
-  /** @internal When the background traffic starts its last calls. */
+  /** @internal The time after which the background traffic starts no new calls. */
   trafficEndsAt: Millis = 0;
-  /** @internal Like `#unanswered`, but for `RegisterClient`. */
+  /** @internal Maps the delivery ID of each unanswered `RegisterClient` request to its server. */
   readonly pendingRegistrations = new Map<number, NodeId>();
   readonly #keys = new Set<Key>();
   #values = 0;
@@ -125,7 +128,7 @@ export class KvStory extends RaftStory {
     return this.#failedCalls.has(client);
   }
 
-  /** @internal The last call of each of a client's clerks, if it returned `unknown`. */
+  /** @internal Lists the clerks whose last call returned `unknown`, and the key that each used. */
   listFailedCalls(client: NodeId): { readonly clerk: number; readonly key: Key }[] {
     return [...(this.#failedCalls.get(client) ?? [])].map(([clerk, key]) => ({ clerk, key }));
   }
@@ -154,8 +157,8 @@ export class KvStory extends RaftStory {
 
   /**
    * Runs an operation through a clerk, which retries for `within` ms (10,000 by default) and then
-   * returns `{ status: 'unknown' }`. Calls on one clerk take turns. Never resolves if the client
-   * crashes.
+   * returns `{ status: 'unknown' }`. Calls to the same clerk are queued. Never resolves if the
+   * client crashes.
    */
   async call(
     client: NodeId,
@@ -171,8 +174,8 @@ export class KvStory extends RaftStory {
   }
 
   /**
-   * Calls a clerk, and records the call and its keys so that the scenario's end can wait for the
-   * call and read the keys.
+   * Calls a clerk. Records the call and its keys, so that the final check can wait for it to finish
+   * and then read those keys.
    * @param args The method's arguments, starting with the clerk's index.
    */
   protected async askClerk(
@@ -186,7 +189,7 @@ export class KvStory extends RaftStory {
     return outcome;
   }
 
-  /** Waits for a stage of a call or a move, for a little longer than the contract allows. */
+  /** Waits until `isReached()`, for slightly longer than a call or a shard move may take. */
   waitForProgress(isReached: () => boolean): Promise<boolean> {
     return this.until(isReached, MAX_PROGRESS_TIME);
   }
@@ -244,7 +247,10 @@ export class KvStory extends RaftStory {
     return this.call(client, { op: 'cas', key, expected, value }, options);
   }
 
-  /** Sends one request to one server, without a clerk. Returns undefined after 1 s, or `within`. */
+  /**
+   * Sends one request to one server, without a clerk. Returns undefined if there is no reply after
+   * `within` ms (1,000 by default).
+   */
   async ask(
     client: NodeId,
     server: NodeId,
@@ -309,7 +315,7 @@ export class KvStory extends RaftStory {
     });
   }
 
-  /** Observes each operation that a server's log delivers, including duplicates. */
+  /** Calls `look` for each operation in the entries that a server applies, including duplicates. */
   onApplied(
     look: (applied: { readonly node: NodeId; readonly operation: Operation }) => void,
   ): void {
@@ -344,12 +350,15 @@ export class KvStory extends RaftStory {
     return this.sleep(Math.min(MAX_PROGRESS_TIME, Math.max(0, this.trafficEndsAt - this.now())));
   }
 
-  /** @internal Waits for the clerks' pending calls, for longer than the rules allow. */
+  /** @internal Waits for the clerks' pending calls. The timeout exceeds the rules' time limit. */
   waitForCalls(): Promise<boolean> {
     return this.until(() => !this.#calls.isAnyOpen, 12_000);
   }
 
-  /** @internal A rule gives a server 2 seconds to reply, even if the client has stopped waiting. */
+  /**
+   * @internal Waits until the servers have answered every request that they received. A server must
+   * reply within 2 seconds, even if the client has stopped waiting.
+   */
   waitForReplies(): Promise<boolean> {
     return this.until(() => this.#unanswered.size === 0, MAX_REPLY_TIME);
   }

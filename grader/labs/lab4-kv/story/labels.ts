@@ -39,7 +39,7 @@ const LONG_RUN = /(.)\1{7,}(?=.)/g;
  */
 export function formatValue(value: Value): string {
   if (value === null) return 'nothing';
-  // A program may return anything.
+  // A buggy program may return a value of any type.
   if (typeof value !== 'string') return shorten(value);
   if (value === '') return "''";
   const short = value.replace(LONG_RUN, '…');
@@ -50,7 +50,7 @@ export function formatValue(value: Value): string {
 /** Without quotes, these strings would be mistaken for special values. */
 const MISLEADING = /^(NaN|undefined|null|nothing|false|true)$/;
 
-/** Quotes a string that is misleading, or whose whitespace would be invisible in a sentence. */
+/** Quotes a string if it looks like a special value or has whitespace that would be invisible. */
 const quoteIfHidden = (text: string): string =>
   /[\t\n\r]|^ | $/.test(text) || MISLEADING.test(text) ? JSON.stringify(text) : text;
 
@@ -104,7 +104,7 @@ function describeAnswer(name: string, value: Plain): string {
   return value === null ? 'no reply' : formatReply(value as ClientRequestReply);
 }
 
-/** Describes applied entries. Proposals need no label, because they appear in the saves. */
+/** Describes applied entries. Proposals need no label, because Raft's log writes show them. */
 function describeProbe(name: string, data: Plain): string | undefined {
   if (name !== 'apply') return raftLabels.describeProbe?.(name, data);
   const { index, command } = data as { index: number; command: Plain };

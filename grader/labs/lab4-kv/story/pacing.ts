@@ -17,7 +17,7 @@ const MAX_ROUNDS = 8;
 /** The time between rounds. Calls continue without new faults, so a slow program can recover. */
 const REST: Millis = 3000;
 
-/** Returns a function that says whether clerks have received `enough` answers. */
+/** Counts successful clerk calls. The returned function tests whether there have been `enough`. */
 export function watchAnswers(story: KvStory, enough = 30): () => boolean {
   let count = 0;
   story.on('return', ({ method, value }) => {
@@ -62,11 +62,14 @@ export async function runRounds(
   return { traffic: Promise.all(started) };
 }
 
-/** Whether a server has saved a snapshot, or is so overdue that waiting is pointless. */
+/**
+ * Whether to stop waiting for a snapshot: some server has either saved one, or applied more than
+ * 300 entries without doing so.
+ */
 export const isSnapshotSettled = (story: KvStory): boolean =>
   story.serverIds.some((id) => snapshotIndexOnDisk(story, id) > 0 || story.lastApplied(id) > 300);
 
-/** Has a client write until these servers have a snapshot, if they have none yet. */
+/** Writes through `client` until each of `servers` has saved at least one snapshot. */
 export async function ensureSnapshot(
   story: KvStory,
   servers: readonly NodeId[],

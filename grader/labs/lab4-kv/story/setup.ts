@@ -1,4 +1,7 @@
-/** Uses the seed to vary setup that scenarios don't specify. Seed 1 gets the simplest setup. */
+/**
+ * Varies the settings that a scenario leaves open, such as the cluster size, from seed to seed.
+ * Seed 1 gets the simplest settings.
+ */
 import { createDice, type Intervention, type Millis, type NodeId, type Plain } from '#harness';
 import type { Key } from '../../../../labs/lab4-kv/types.ts';
 import { keepBareMajority } from '../../../kit/bare-majority.ts';
@@ -7,7 +10,7 @@ import type { KvStory } from './kv-story.ts';
 import { writeUntilSnapshot } from './wide-faults.ts';
 import { isRegistration, parseClientRequest } from './wire.ts';
 
-/** The number of servers, for a scenario that never needs to tolerate the loss of one. */
+/** Picks a cluster size. It may be 2, so don't use this if the cluster must survive a failure. */
 export const varyClusterSize = (story: KvStory): number =>
   story.vary('cluster size', [3, 2, 3, 4, 3, 2, 2, 5]);
 
@@ -15,7 +18,10 @@ const ROUND_TRIP: Millis = 15;
 const MAX_LATE_REQUESTS = 12;
 const lateRequests = new WeakMap<KvStory, Intervention[]>();
 
-/** A request without a session would rightly be executed again. */
+/**
+ * Whether a request can safely be duplicated. An operation without a session can't, because even a
+ * correct server would execute it twice.
+ */
 const isSafeToRepeat = (message: Plain): boolean =>
   parseClientRequest(message)?.args.session !== undefined || isRegistration(message);
 
@@ -40,7 +46,7 @@ export function keepLateRequests(story: KvStory): void {
   });
 }
 
-/** Delivers the copies that `keepLateRequests` holds, in random order, and takes no more. */
+/** Stops `keepLateRequests`, and delivers the duplicates that it collected in random order. */
 export async function deliverLateRequests(story: KvStory): Promise<void> {
   const held = lateRequests.get(story) ?? [];
   lateRequests.delete(story);
@@ -59,7 +65,10 @@ type ReplicaGroup = {
   readonly hasSnapshots: boolean;
 };
 
-/** Makes `count` concurrent writes. The leader has applied the most, so it is tried first. */
+/**
+ * Makes `count` concurrent writes. Tries the server with the highest applied index first, since it
+ * is probably the leader.
+ */
 function write(story: KvStory, { servers, key }: ReplicaGroup, count: number): Promise<boolean[]> {
   const listServers = (): readonly NodeId[] =>
     servers.toSorted((a, b) => story.lastApplied(b) - story.lastApplied(a));
@@ -107,18 +116,20 @@ export async function varyRecovery(story: KvStory, group: ReplicaGroup): Promise
     group.hasSnapshots ? restartGroup : undefined,
     undefined,
   ]);
-  // The group must make progress first, or a restart could rescue a stuck server.
+  // Require a successful write first, since restarting a stuck server could hide the bug.
   if (!recover || (await write(story, group, 1)).includes(false)) return false;
   const witnessed = new Set(story.witnessed);
   await recover(story, group);
-  // A scenario must reach its witnesses (coverage conditions) with its own faults.
+  // Discard witnesses (coverage conditions) that were only met during `recover`. The scenario has
+  // to meet them without these extra faults.
   for (const name of story.witnessed) if (!witnessed.has(name)) story.witnessed.delete(name);
   return true;
 }
 
 /**
- * Triggers an election on the server that just recovered or, on some other seeds, on a former
- * leader, so that the final check uses that server's state. It may lose the election.
+ * Tries to change the leader, so that the final check reads a different server's state. The
+ * candidate is the server that just recovered or, on some other seeds, a former leader. It isn't
+ * guaranteed to win the election.
  */
 export async function varyLeader(
   story: KvStory,

@@ -61,7 +61,10 @@ export function restartAfterSnapshots(
   });
 }
 
-/** Pauses or crashes all these nodes for up to an hour, which is cheap because they are idle. */
+/**
+ * Pauses or crashes all of `nodes` for up to an hour. This is cheap to simulate, because the nodes
+ * run no code in the meantime.
+ */
 export async function standStill(story: KvStory, nodes: readonly NodeId[]): Promise<void> {
   const kind = story.dice.pick(['pause', 'crash'] as const);
   const faults = nodes.map((node) => story.nemesis.beginFault({ kind, node }));
@@ -73,8 +76,8 @@ export async function standStill(story: KvStory, nodes: readonly NodeId[]): Prom
 const MAX_ROUNDS = 400;
 
 /**
- * Repeats `write` until these servers, or `enough` of them, have saved a snapshot that includes
- * all that they had applied before.
+ * Repeats `write` until `enough` of the servers (all by default) have saved a snapshot. A server's
+ * snapshot must cover every entry that it had applied when this function was called.
  */
 export async function writeUntilSnapshot(
   story: KvStory,

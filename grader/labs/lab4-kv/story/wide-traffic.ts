@@ -164,7 +164,7 @@ export async function runWideClerks(story: KvStory, traffic: WideTraffic): Promi
   );
 }
 
-/** A number of clerks that exceeds a server's session limit. */
+/** Enough clerks to exceed a server's session limit. */
 export const CROWD = 42;
 
 /** Has many of a client's clerks read a key at once, to evict other clients' sessions. */

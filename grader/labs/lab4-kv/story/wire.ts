@@ -88,7 +88,10 @@ export function requestsIn(command: Plain): readonly ClientRequestArgs[] {
   return requests;
 }
 
-/** Copies nothing, because it visits every applied command, including whole shards in Lab 5. */
+/**
+ * Appends the requests in `command` to `requests`. Avoids copying, because it runs on every applied
+ * command, and a Lab 5 command can contain a whole shard.
+ */
 function collectRequests(command: Plain | undefined, requests: ClientRequestArgs[]): void {
   if (typeof command !== 'object' || command === null) return;
   const fields = command as { readonly [field: string]: Plain };

@@ -23,7 +23,7 @@ class Mutant extends ShardGroup {
   }
 }
 
-/** Like a controller before step C2, it doesn't wait for other controllers' migrations. */
+/** A controller that doesn't wait for other controllers' migrations, which step C2 adds. */
 class PartBController extends ShardController {
   override async change(change: Change): Promise<Changed> {
     const config = await this.configs.read();

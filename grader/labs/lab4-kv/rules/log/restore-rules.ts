@@ -41,7 +41,10 @@ type LoggedWrite = {
 
 class RestoreRules extends Rules<Context> {
   readonly #writes = new Map<Key, LoggedWrite[]>();
-  /** Each request's first entry, or undefined if a request without a session has several. */
+  /**
+   * Maps each request to its first write in the log. The value is undefined if a request without a
+   * session appears more than once, since we can't tell which entry a reply refers to.
+   */
   readonly #byRequest = new Map<string, LoggedWrite | undefined>();
   /** The snapshot that each server has just restored. Cleared when it applies an entry. */
   readonly #restored = new Map<

@@ -54,7 +54,10 @@ class ClerkRules extends RulesWithFacts<Context, RunFacts> {
     if (kind === 'rpc') this.#requests.set(event.node, { event, ...(method && { method }) });
   }
 
-  /** How long the client has been able to work on a call. */
+  /**
+   * The time since a call began, excluding time when the client couldn't run. Assumes the slowest
+   * rate that the client's clock has had during the call.
+   */
   #usedTime(call: StoreCall): Millis {
     const client = this.facts.world.node(call.client);
     const used = client.awakeTime(this.context.now()) - call.awakeBefore;

@@ -16,8 +16,8 @@ export const RECOVERY_RULES = ['store-recovers', 'clerk-recovers'] as const;
 type Context = RuleContext<typeof RECOVERY_RULES>;
 
 /**
- * Returns the running servers that must serve a key, if any, and the time of their last fault. If
- * they all reply `not-leader`, the first one is blamed.
+ * Returns the running servers that are responsible for a key, if any, and the time of their last
+ * fault. If they all reply `not-leader`, the violation is reported against the first server.
  */
 export type FindOwners = (
   key: Key,
@@ -30,7 +30,10 @@ export type FindOwners = (
 export const MAX_UNKNOWN_CALLS = 3;
 const MAX_CALL_TIME: Millis = 6000;
 const MAX_REPLY_TIME: Millis = 2000;
-/** Each server must fail this often, because one failure could be due to a change of leader. */
+/**
+ * How many requests must fail at each server before we report a violation. A single failure could
+ * be caused by a leader change.
+ */
 const MIN_FAILURES_PER_SERVER = 2;
 
 /** An `ask` or a `call`. Both take a target (a server or a clerk) and then an operation. */
@@ -49,11 +52,11 @@ class RecoveryRules implements Monitor {
   readonly #findOwners: FindOwners;
   /** Keyed by call number. */
   readonly #pending = new Map<number, Attempt>();
-  /** The failed reads of each key since its last successful read, and the same for writes. */
+  /** Failed requests since the last success, grouped by kind and key, such as "read x". */
   readonly #failedRequests = new Map<string, readonly EndedAttempt[]>();
   /** When each client last received `session-expired`. */
   readonly #expiries = new Map<NodeId, EventOf<'deliver'>>();
-  /** The latest calls, as long as they all failed and came from the same clerk. */
+  /** The current streak of failed calls from a single clerk. */
   #failedCalls: readonly EndedAttempt[] = [];
   #isolations = 0;
 
@@ -77,7 +80,7 @@ class RecoveryRules implements Monitor {
 
   #observeExpiry(expiry: EventOf<'deliver'>): void {
     this.#expiries.set(expiry.node, expiry);
-    // A pending call may never succeed now, but it must still return.
+    // Now that the session has expired, a pending call is allowed to fail, but it must not hang.
     for (const call of this.#pending.values())
       if (call.invoked.node === expiry.node && call.invoked.method === 'call')
         this.#expectReturn(call, expiry, timeLimitOf(call) + MAX_CALL_TIME);
@@ -94,7 +97,8 @@ class RecoveryRules implements Monitor {
     const [target, operation] = args as unknown as [NodeId | number, Operation];
     const attempt = { invoked, target: `${target}`, operation };
     if (method === 'call') {
-      // A shrunk run may call a clerk that is still busy. Its earlier call may then never end.
+      // Shrinking can produce a run that calls a clerk while it is still busy. The earlier call
+      // might never return in that case, so stop tracking it.
       this.#forget((other) => isSameTarget(other, attempt));
     }
     this.#pending.set(invoked.call, attempt);

@@ -29,7 +29,7 @@ export const evictionRules = {
 /** A session may be evicted once this many others have been used more recently. */
 const MIN_KEPT_SESSIONS = 20;
 
-/** A use of a session that a server has confirmed. `index` is a lower bound on its log index. */
+/** A server's confirmation that a session was used, at log index `index` or later. */
 type SessionUse = { readonly index: Index; readonly proof: Evidence };
 /** The sessions that a log entry may have used or opened. */
 type EntryUses = {
@@ -45,7 +45,7 @@ class EvictionRule extends RulesWithFacts<Context, RunFacts> {
   readonly #firstEntries = new Map<string, Index>();
   /** The highest applied index when each RegisterClient request was sent, by call number. */
   readonly #registering = new Map<number, Index>();
-  /** For each client ID, an index known to precede its registration. */
+  /** Maps each client ID to a log index that was applied before the client registered. */
   readonly #registeredAfter = new Map<string, Index>();
   readonly #uses: EntryUses[] = [];
 

@@ -26,10 +26,13 @@ export const oldSessionsRule = {
   },
 };
 
-/** Twice the number that a server is required to keep. */
+/** Twice as many sessions as a server is required to keep. */
 const MAX_KEPT_SESSIONS = 40;
 
-/** The first and last entries executed in a session, between which it can't have been evicted. */
+/**
+ * The log indexes of the first and last requests executed in a session. The server must have kept
+ * the session throughout this range.
+ */
 type Span = { readonly from: Index; readonly to: Index; readonly proof: Evidence };
 
 class OldSessionsRule extends Rules<Context> {

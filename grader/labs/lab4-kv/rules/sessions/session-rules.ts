@@ -91,7 +91,10 @@ class NumberRules extends Rules<Context> {
     this.report('one-number-per-call', client, text, [cite(event, `sends ${what}`)]);
   }
 
-  /** Checks that no other call used this ID and sequence number. A call can't span a restart. */
+  /**
+   * Checks that no other call has used this client ID and sequence number. A request sent after a
+   * client restart always counts as a different call.
+   */
   #checkOtherCall(request: SentRequest, session: Session): void {
     const { client, life, operation } = request;
     const before = this.#bySession.get(identifySession(session));
@@ -107,7 +110,10 @@ class NumberRules extends Rules<Context> {
     this.#report(before, request, text);
   }
 
-  /** Checks that retries keep their ID and sequence number. Only unique writes can be tracked. */
+  /**
+   * Checks that a retry reuses the original client ID and sequence number. Retries are recognized
+   * by their operation, so this only covers writes that the scenario issues exactly once.
+   */
   #checkOtherNumber(request: SentRequest, session: Session): void {
     const { client, operation } = request;
     const id = identifyOperation(operation);

@@ -175,7 +175,7 @@ describe('returns-own-answer', () => {
 });
 
 describe('keeps-recent-sessions', () => {
-  /** Client a makes a call, followed by `count` other clients. */
+  /** Builds a run in which client "a" makes a call, and then `count` other clients do. */
   function afterOthers(count: number): HandWrittenKvRun {
     const run = new HandWrittenKvRun().complete('c1', put('v0.', 'y'), null, 'a 1');
     for (let i = 1; i <= count; i++) run.complete('c2', put(`v${i}.`, `y${i}`), null, `b${i} 1`);
@@ -246,7 +246,7 @@ describe('keeps-recent-sessions', () => {
 });
 
 describe('forgets-old-sessions', () => {
-  /** Has `clients` clients make a call in turn, and then the first `again` of them make another. */
+  /** Makes one call from each client, then a second call from the first `again` clients. */
   function callTwice(clients: number, again = clients): readonly string[] {
     const run = new HandWrittenKvRun();
     for (const [round, count] of [clients, again].entries())

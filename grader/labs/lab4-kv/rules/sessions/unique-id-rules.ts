@@ -12,13 +12,13 @@ import {
 
 const RULES = ['one-name-per-clerk'] as const;
 
-/** The first call and request that tied a client ID to a clerk. */
+/** The first call and request to use a client ID. They tell us which clerk owns the ID. */
 type Owner = { readonly call: StoreCall; readonly request: SentRequest };
 
 export const uniqueIdRules = {
   rules: RULES,
   watch({ report }: RuleContext<typeof RULES>): RunWatcher {
-    /** The call that made each operation, or undefined if several calls did. */
+    /** Maps each operation to the call that issued it, or to undefined if several calls did. */
     const callers = new Map<string, StoreCall | undefined>();
     const owners = new Map<string, Owner>();
     return {

@@ -1,4 +1,7 @@
-/** Rejects a request once a different command is applied at its index, since it can't commit. */
+/**
+ * A variant that replies `not-leader` when a different command is applied at a request's log index.
+ * This is safe, because the request's own entry can no longer commit.
+ */
 import type { Index } from '#lab3';
 import { LogReplica, type TaggedCommand } from '../../../../../solutions/lab4-kv/replica.ts';
 import { startWithReplica } from '../../mutants/shared/start-with.ts';

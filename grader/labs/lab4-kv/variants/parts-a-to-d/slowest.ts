@@ -9,7 +9,7 @@ import { LogReplica } from '../../../../../solutions/lab4-kv/replica.ts';
 import { createServerOf } from '../../../../../solutions/lab4-kv/server.ts';
 import * as sessions from '../../../../../solutions/lab4-kv/sessions.ts';
 
-/** Batches commands, never watches the term, and takes each snapshot at the last moment. */
+/** Batches commands, doesn't poll for term changes, and takes snapshots as late as possible. */
 class SlowReplica extends LogReplica {
   batch?: { readonly commands: Plain[]; readonly done: Promise<Lab.Submitted> };
   lastLedTerm = 0;
@@ -29,7 +29,10 @@ class SlowReplica extends LogReplica {
     return all.status === 'applied' ? { ...all, result: (all.result as Plain[])[i] ?? null } : all;
   }
 
-  /** Not every call has to be fast, so a new leader delays its first batch, unless it's a no-op. */
+  /**
+   * Submits a batch after a delay. The contract allows an occasional slow call, so a new leader
+   * delays its first batch much longer, unless the batch starts with a no-op.
+   */
   async submitLater(commands: Plain[], first: Plain): Promise<Lab.Submitted> {
     const { term } = this.raft.status();
     await this.env.sleep(term > this.lastLedTerm && first !== 'empty' ? 1200 : 85);
@@ -58,7 +61,7 @@ class SlowSessions extends sessions.KvSessions {
   }
 }
 
-/** A server whose copy is too old for a session read waits for it to catch up. */
+/** If this server is too far behind to answer a session read, it first waits to catch up. */
 class SlowReader extends ReadIndexServer {
   protected override async readCopy(key: Lab.Key, seen: Index): Promise<Lab.ClientRequestReply> {
     await Promise.race([this.replica.waitUntilApplied(seen), this.env.sleep(1800)]);

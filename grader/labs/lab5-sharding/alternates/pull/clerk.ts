@@ -108,7 +108,7 @@ class MapClerk implements Clerk {
     const { num } = this.#config;
     let next = await this.#directory.read(num + 1);
     while (next) {
-      // A timed-out call may still be reading concurrently, so never go backward.
+      // A call that timed out may still be running this loop, and may have stored a newer map.
       if (next.num > this.#config.num) this.#config = next;
       next = await this.#directory.read(this.#config.num + 1);
     }

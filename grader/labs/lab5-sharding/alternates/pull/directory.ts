@@ -32,7 +32,10 @@ export class Directory {
     return answer === null ? known : this.readNewest(parseConfig(answer));
   }
 
-  /** Tries to write `config`. Resolves with whichever configuration won that number. */
+  /**
+   * Tries to write `config`. Resolves with the configuration that ends up stored under its number,
+   * which may be another controller's.
+   */
   async decide(config: Config): Promise<{ readonly config: Config; readonly isMine: boolean }> {
     const key = configKey(config.num);
     const value = JSON.stringify(config);

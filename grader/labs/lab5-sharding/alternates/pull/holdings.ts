@@ -9,7 +9,10 @@ export type Holding =
   | { readonly phase: 'deleted'; readonly num: number; readonly store: null };
 export type Holdings = { readonly [shard: Shard]: Holding };
 
-/** Returns the new holding and the state to hand over (undefined if the shard hasn't arrived). */
+/**
+ * Freezes a shard. Returns its updated `Holding` and the state to send to the new owner. The state
+ * is undefined if the shard hasn't arrived yet.
+ */
 export function freeze(
   held: Holding | undefined,
   num: number,

@@ -64,7 +64,10 @@ export type Move = {
   readonly to: readonly NodeId[];
 };
 
-/** Lists the shards that change owner. Old owners come from `before`, since they may have left. */
+/**
+ * Lists the shards that change owner. Looks up the old owner's servers in `before`, because a group
+ * that has left is no longer listed in `after`.
+ */
 export function movesOf(before: Config, after: Config): readonly Move[] {
   return after.shards.flatMap((owner, shard) => {
     const to = serversOf(after, shard);

@@ -29,7 +29,8 @@ export class Configs {
   }
 
   /**
-   * Reads forward from `newest` until there are no more, or until `deadline` on the local clock.
+   * Reads the configurations after `newest`, and returns the latest one found. Stops early if the
+   * local clock reaches `deadline`.
    */
   async read(deadline: Millis = Infinity): Promise<Config> {
     for (;;) {

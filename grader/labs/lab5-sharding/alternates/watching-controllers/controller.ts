@@ -68,7 +68,8 @@ class WatchingController implements Controller {
   }
 
   /**
-   * Stops our retries once another controller finishes, since departed groups are then shut down.
+   * Polls the directory to see whether another controller has finished the migration. If so, we
+   * must stop retrying, because a group that has left may already be shut down.
    */
   async #watchOthers(): Promise<void> {
     for (;;) {

@@ -18,15 +18,17 @@ export function isServing(held: Holding | undefined): held is Holding {
 
 // Steps can be delayed, duplicated, or sent by a lagging controller. A group responds as follows:
 //
-//   here the shard is …                      | Freeze(5)       | Install(5)  | Delete(5)
-//   serving, since a number below 5          | freezes         | –           | nothing
-//   frozen for 5                             | the same state  | nothing     | deletes
-//   deleted for 5, serving since 5, or later | null: it's over | nothing     | nothing
-//   never here, or frozen or deleted before  | not yet         | serves      | nothing
+//   Shard's state in this group         | Freeze(5)              | Install(5) | Delete(5)
+//   serving, num < 5                    | freezes it             | –          | no-op
+//   frozen, num = 5                     | returns the same state | no-op      | deletes it
+//   deleted or serving, num = 5         | returns null (done)    | no-op      | no-op
+//   any state, num > 5                  | returns null (done)    | no-op      | no-op
+//   frozen or deleted, num < 5          | not arrived yet        | serves it  | no-op
+//   never held                          | not arrived yet        | serves it  | no-op
 
 /**
- * Returns the new holding and the state to hand over. The state is null if the move has already
- * finished, and undefined if the shard hasn't arrived yet.
+ * Freezes a shard. Returns its updated `Holding` and the state to send to the new owner. The state
+ * is null if the move has already finished, and undefined if the shard hasn't arrived yet.
  */
 export function freeze(
   held: Holding | undefined,

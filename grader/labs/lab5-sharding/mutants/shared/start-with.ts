@@ -1,4 +1,4 @@
-/** Helpers that start the solution with a class or some decisions replaced by a mutant's. */
+/** Helpers for mutants: each starts the solution with a class or a few functions replaced. */
 import { startWith, type Start } from '../../../../../labs/lab5-sharding/node.ts';
 import type { RoutedClerk } from '../../../../../solutions/lab5-sharding/clerk.ts';
 import { Configs } from '../../../../../solutions/lab5-sharding/configs.ts';

@@ -59,8 +59,8 @@ export class ShardQuiet extends QuietPeriodTracker {
   }
 
   /**
-   * Whether a running controller is responsible for any unfinished migrations. That holds if it has
-   * started or received a change since each stopped controller went down.
+   * Whether some running controller is required to complete any unfinished migrations. This is the
+   * case if it started, or received a change, after the last of the stopped controllers went down.
    */
   #areMovesFinished(): boolean {
     const controllers = [...this.#facts.roles].flatMap(([id, { role }]) =>
