@@ -40,8 +40,9 @@ function findConfigNumber(command: Plain): ColourKey | undefined {
 type Message = { readonly call?: number; readonly args?: Plain };
 
 /**
- * Colors a migration step by the configuration that requires it, and a client request by the map
- * that routed it. An outdated color explains why a request went to the wrong group.
+ * Colors messages by configuration. A migration step gets its own configuration's color, and a
+ * client request gets the color of the newest one that the client has read. This makes it easy to
+ * spot requests that went to the wrong group because of a stale map.
  */
 class ConfigPainter {
   /** The newest configuration that a node has read. */

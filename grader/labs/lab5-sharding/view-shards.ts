@@ -16,7 +16,7 @@ type Data = { readonly [key: Key]: Value };
 
 /** A group's copy of a shard. A deleted shard keeps only its configuration number. */
 export type Holding = {
-  /** The configuration of the last step that changed it. */
+  /** The configuration number of the last migration step that changed this copy. */
   readonly num: number;
   readonly stage: 'serving' | 'frozen' | 'deleted';
   readonly data: Data;

@@ -1,4 +1,7 @@
-/** Replicas on a real network. The user can write to the first and last, and watch them all. */
+/**
+ * Runs Lab 6's replicas on a real network. The user can write to the first or last replica and
+ * watch the change spread to the others.
+ */
 import { isFields, type NodeId, type Plain } from '#harness';
 import type { Change, Found, Query } from '../../../labs/lab6-gossip/types.ts';
 import type { KeyBindings, ClusterLab, ClusterApi, NodeView } from '../../kit/cluster-lab.ts';
@@ -67,9 +70,12 @@ const CHOICES: Readonly<Record<string, (shown: Shown, order: Order) => Choice>> 
   c: () => [{ kind: 'increment', key: 'count', by: 1 }, 'counted 1'],
 };
 
-/** What the replica shows before the write. */
+/** The cart items and register values that the replica returned just before the write. */
 type Shown = { readonly items: readonly string[]; readonly colours: readonly string[] };
-/** The two sides go through a list in opposite orders, so that they write different things. */
+/**
+ * Orders the candidate values. The first and last replicas use opposite orders, so that they write
+ * different values.
+ */
 type Order = (list: readonly string[]) => readonly string[];
 
 /**

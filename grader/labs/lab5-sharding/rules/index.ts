@@ -36,7 +36,7 @@ const groups = [
   unlockRules,
 ];
 
-/** The rule groups share one monitor, so that they share state and parse each event once. */
+/** One monitor runs all the rule groups, so they can share state and parse each event once. */
 const shardMonitor: MonitorFactory = {
   rules: groups.flatMap(({ rules }): readonly string[] => rules),
   create: (context) => new RunFacts(context, groups),

@@ -2,7 +2,10 @@ import { defineScenario, drawAnyChange, FIRST_CONFIG, type ShardStory } from '#k
 import { drawCount, OVER_256, OVER_1024, isNthSeed } from '#kit/wide';
 import type { Config } from '../../../../labs/lab5-sharding/types.ts';
 
-/** Object keys and `sort` order these IDs differently, and some are prefixes of others. */
+/**
+ * Tricky group IDs. Some are prefixes of others, and sorting them gives a different order than
+ * `Object.keys` does.
+ */
 const GROUPS = ['g1', 'g2', 'g3', 'g10', 'g11', 'G1', 'g', '0', '9', '10', 'g 1'];
 
 async function planLargeMap(story: ShardStory, config: Config): Promise<void> {

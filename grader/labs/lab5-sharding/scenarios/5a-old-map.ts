@@ -30,7 +30,7 @@ export default defineScenario({
     // According to k1's stale map, g2 has already joined.
     await story.join(['g2'], 'k1');
     await story.leave(['g2'], 'k2');
-    // Repeat that, but this time make k1's first read return unknown.
+    // Have k1 add g2 again, but this time make its first read of the map return `unknown`.
     await (story.dice.chance(0.75) ? joinWhileCutOff(story) : joinAfterEviction(story));
     if (isNthSeed(story, 2)) await missHundreds(story);
   },

@@ -16,7 +16,7 @@ async function moveAgainAndAgain(story: ShardStory): Promise<void> {
   for (let tries = 0; tries < 3; tries++) await story.get('c2');
 }
 
-/** Writes `puts` and moves their shard. Use short values: a shard may hold at most 4 KB. */
+/** Runs the puts, then moves shard 0 to g2. Keep values short, since a shard's limit is 4 KB. */
 async function moveWithData(story: ShardStory, puts: readonly Operation[]): Promise<void> {
   for (const put of puts) await story.call('c1', put);
   await story.move(0, 'g2');

@@ -12,7 +12,8 @@ export default defineScenario({
     const servers = varyGroupSize(story);
     story.startCluster({ groups: 2, servers });
     if (servers > 1) {
-      // These servers miss the first election, so a delete has to look for the leader.
+      // Keep these servers out of the first election so that they become followers. Whoever sends
+      // them DeleteShard then has to find the leader.
       story.crash('g1a', 'g2c');
       await story.sleep(1000);
       story.restart('g1a', 'g2c');

@@ -24,7 +24,8 @@ export default defineScenario({
     await useClerks('c2');
     story.witness('same', story.map.newest.shards[0] === 'g2' && story.map.hasArrived());
     await useClerks('c1');
-    // The shard evicts its oldest sessions, whose clerks must register again in the final check.
+    // Make the shard evict its oldest sessions. Their clerks will have to register again during the
+    // final check.
     if (isNthSeed(story, 2)) await crowdShard(story, 'a');
   },
 });

@@ -6,7 +6,8 @@ export default defineScenario({
   title: "a clerk with a stale shard map finds the shard's new owner.",
   note: '19-sharding#find-the-group',
   shape: 'story',
-  // If the program already migrates shards, report a wrong move instead of the stall it causes.
+  // Some programs already migrate shards at this step. Enable `moves-by-the-map` so that an
+  // incorrect migration is reported directly, instead of showing up as a stall.
   extraRules: ['moves-by-the-map', 'ends-by-deadline'],
   witnesses: { refused: 'a clerk was called again after five new configurations' },
   async run(story) {
@@ -26,7 +27,8 @@ export default defineScenario({
     await story.append('c1', { key: 'b' });
     await story.append('c1');
     await story.append('c2', { key: 'b' });
-    // With all groups down, the clerk must cut each of its waits short to meet the deadline.
+    // With all groups down, the clerk must still return by its deadline, even if the deadline falls
+    // in the middle of an RPC timeout or a retry delay.
     story.crash(...groups);
     for (const within of [310, 330, 350, 370]) await story.append('c1', { within });
     story.restart(...groups);

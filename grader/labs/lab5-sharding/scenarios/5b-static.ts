@@ -12,7 +12,7 @@ export default defineScenario({
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2']);
     await Promise.all([story.install(0, 'g1'), story.install(4, 'g2')]);
-    // The first seed begins with an append.
+    // Each seed starts with the next kind of operation. Seed 1 starts with an append.
     const first = seedNumber(story) - 1;
     let next = first;
     for (const client of ['c1', 'c2'])

@@ -15,7 +15,7 @@ function createWriter(story: ShardStory) {
   };
 }
 
-/** Delivers a write right after FreezeShard, however long the controller takes to send that. */
+/** Holds back a client's write, and delivers it to the old owner right after FreezeShard. */
 async function writeDuringFreeze(story: ShardStory, from: string, to: string): Promise<void> {
   await story.waitForProgress(() => story.map.hasArrived());
   await story.append('c1');
@@ -76,8 +76,8 @@ export default defineScenario({
       await writeDuringFreeze(story, 'g2', 'g1');
       await writeDuringFreeze(story, 'g1', 'g2');
     }
-    // Drop the deletes, so that the last read falls between an install and its delete however slow
-    // the program is.
+    // Test a read that happens after the install but before the delete. Dropping DeleteShard keeps
+    // that window open, no matter how slow the program is.
     await story.get('c3', { clerk: 2 });
     late.lift();
     story.nemesis.drop(matchSteps('DeleteShard'));

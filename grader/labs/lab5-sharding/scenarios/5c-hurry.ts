@@ -23,7 +23,7 @@ export default defineScenario({
     const isChanged = (): boolean => story.map.newest.num > num;
     const to = groups.find((group) => group !== shards[1]) ?? '';
     void story.changeMap({ move: 1, to }, 'k2');
-    // A controller that does not wait for the shard writes the next configuration now.
+    // Give k2 a chance to write the next configuration while the shard is still in transit.
     await story.waitForProgress(isChanged);
     lost.lift();
     await story.waitForProgress(isChanged);

@@ -5,9 +5,15 @@ import { drawDuration, seedNumber } from '#kit/wide';
 const GROUPS = ['g1', 'g2', 'g3'];
 /** The steps that may be blocked. Only the first two can keep a shard from arriving. */
 const STEPS = ['FreezeShard', 'InstallShard', 'DeleteShard', 'DeleteShard'];
-/** Time for the controller to record that a group is no longer needed, after its last delete. */
+/**
+ * How long to wait between a group's last delete and its shutdown. This gives the controller time
+ * to record that the group is no longer needed.
+ */
 const PAUSE: Millis = 3000;
-/** On the last seed, the outage lasts for more than a thousand 300 ms timeouts. */
+/**
+ * The number of seeds. The last seed uses `LONGEST_OUTAGE`, which is long enough for a 300 ms
+ * timeout to expire more than a thousand times.
+ */
 const SEEDS = 19;
 const LONGEST_OUTAGE: Millis = 340_000;
 

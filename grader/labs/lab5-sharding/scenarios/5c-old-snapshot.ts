@@ -33,7 +33,7 @@ export default defineScenario({
     }
     story.witness('late', isRestored && old.isComplete());
     await story.append('c3');
-    // k2 may first repeat the newest configuration's migration, which it hasn't seen yet.
+    // k2 doesn't know that the latest migration has finished, so it may repeat that one first.
     await story.move(0, 'g1', 'k2');
     await story.append('c1');
   },

@@ -73,8 +73,8 @@ export default defineScenario({
 });
 
 /**
- * Makes ten moves on some seeds, so that late steps with one-digit configuration numbers arrive
- * when the current number has two digits.
+ * On some seeds, moves a shard ten times so that the configuration number reaches two digits.
+ * Delayed requests with one-digit numbers then catch programs that compare the numbers as strings.
  */
 async function moveOften(story: ShardStory, key: string): Promise<void> {
   const early = followRun(story);

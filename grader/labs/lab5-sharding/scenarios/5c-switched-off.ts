@@ -1,7 +1,10 @@
 import type { Millis } from '#harness';
 import { defineScenario, matchSteps, parseStep, type ShardStory } from '#kit/lab5';
 
-/** Time for the controller to record that a group is no longer needed, after its last delete. */
+/**
+ * How long to wait between a group's last delete and its shutdown. This gives the controller time
+ * to record that the group is no longer needed.
+ */
 const PAUSE: Millis = 500;
 
 /** Has k1 remove a group from the map, and shuts the group down once its shards have moved. */
@@ -24,7 +27,10 @@ async function leaveHalfMoved(story: ShardStory, controller: string): Promise<vo
   story.restart(controller);
 }
 
-/** Pauses a controller at its first migration request. In some designs, it never sends one. */
+/**
+ * Pauses a controller when it sends its first migration request. This may never happen, since some
+ * designs have the groups migrate shards themselves.
+ */
 function pauseAtStep(story: ShardStory, controller: string): { isPaused(): boolean; end(): void } {
   let fault: { end(): void } | undefined;
   story.on('send', ({ node, message }) => {

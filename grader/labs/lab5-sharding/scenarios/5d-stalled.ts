@@ -57,7 +57,7 @@ export default defineScenario({
   },
 });
 
-/** Starts a fault when c1 is sent its `count`th reply, from either a group or the directory. */
+/** Injects `harm` once the groups and the directory have sent c1 a total of `count` replies. */
 function stopAfterReplies(story: ShardStory, count: number, harm: FaultKind) {
   const stall: { fault?: { end(): void } } = {};
   const isReplyTo = (client: NodeId, message: Plain): boolean =>

@@ -1,4 +1,4 @@
-/** Before step A1: nothing is implemented. */
+/** Starting point for step A1: nothing is implemented. */
 import { todo } from '#harness';
 import { startWith } from '../../../../labs/lab5-sharding/node.ts';
 import { partsWithoutConfigurations } from './a2-balances.ts';

@@ -1,4 +1,7 @@
-/** Before step A3: the next configuration is computed, but never written to the directory. */
+/**
+ * Starting point for step A3: the next configuration is computed, but never written to the
+ * directory.
+ */
 import { todo } from '#harness';
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import { partsWithoutGroups } from './b1-one-map.ts';

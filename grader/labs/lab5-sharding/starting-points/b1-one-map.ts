@@ -1,4 +1,4 @@
-/** Before step B1: controllers agree on a shard map, but groups aren't implemented. */
+/** Starting point for step B1: controllers agree on a shard map, but groups aren't implemented. */
 import { todo } from '#harness';
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import type { CreateGroup } from '../../../../labs/lab5-sharding/types.ts';

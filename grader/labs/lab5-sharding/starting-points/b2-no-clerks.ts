@@ -1,4 +1,4 @@
-/** Before step B2: groups answer requests, but clerks aren't implemented. */
+/** Starting point for step B2: groups answer requests, but clerks aren't implemented. */
 import { todo } from '#harness';
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import { partsWithoutMoves } from './b3-moves-nothing.ts';

@@ -1,4 +1,4 @@
-/** Before step B3: the map changes, but shards never move. */
+/** Starting point for step B3: the map changes, but shards never move. */
 import { todo, type Plain } from '#harness';
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import type { CreateController, CreateGroup } from '../../../../labs/lab5-sharding/types.ts';

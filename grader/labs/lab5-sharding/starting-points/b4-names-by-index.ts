@@ -1,4 +1,7 @@
-/** Before step B4: sessions move with their shard, but client IDs are log indexes, as in Lab 4. */
+/**
+ * Starting point for step B4: sessions move with their shard, but client IDs are log indexes, as in
+ * Lab 4.
+ */
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import type { CreateGroup } from '../../../../labs/lab5-sharding/types.ts';
 import { ShardGroup } from '../../../../solutions/lab5-sharding/group.ts';

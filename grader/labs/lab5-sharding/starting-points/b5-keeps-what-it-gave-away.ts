@@ -1,4 +1,4 @@
-/** Before step B5: groups never delete the shards that they hand over. */
+/** Starting point for step B5: groups never delete the shards that they hand over. */
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import type { CreateController } from '../../../../labs/lab5-sharding/types.ts';
 import type { Move } from '../../../../solutions/lab5-sharding/balance.ts';

@@ -1,4 +1,7 @@
-/** Before step C1: a group executes migration steps without checking configuration numbers. */
+/**
+ * Starting point for step C1: a group executes migration steps without checking configuration
+ * numbers.
+ */
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import { createGroupWith } from '../../../../solutions/lab5-sharding/group.ts';
 import {

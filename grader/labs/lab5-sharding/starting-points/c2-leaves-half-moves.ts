@@ -1,4 +1,6 @@
-/** Before step C2: a controller moves shards only for configurations that it created. */
+/**
+ * Starting point for step C2: a controller moves shards only for configurations that it created.
+ */
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import type { Change, Changed, CreateController } from '../../../../labs/lab5-sharding/types.ts';
 import { movesOf, nextConfig } from '../../../../solutions/lab5-sharding/balance.ts';

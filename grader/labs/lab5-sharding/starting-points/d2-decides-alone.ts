@@ -1,4 +1,6 @@
-/** Before step D2: a clerk decides whether to commit, but doesn't record the decision. */
+/**
+ * Starting point for step D2: a clerk decides whether to commit, but doesn't record the decision.
+ */
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import type { CreateTransactionClerk } from '../../../../labs/lab5-sharding/types.ts';
 import type { Decision } from '../../../../solutions/lab5-sharding/transactions.ts';

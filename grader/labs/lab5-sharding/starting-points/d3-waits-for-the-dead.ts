@@ -1,4 +1,7 @@
-/** Before step D3: decisions are recorded in the directory, but other clerks never check them. */
+/**
+ * Starting point for step D3: decisions are recorded in the directory, but other clerks never check
+ * them.
+ */
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import type { CreateGroup, CreateTransactionClerk } from '../../../../labs/lab5-sharding/types.ts';
 import { LockingStore } from '../../../../solutions/lab5-sharding/locks.ts';

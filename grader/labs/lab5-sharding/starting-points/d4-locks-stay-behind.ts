@@ -1,4 +1,4 @@
-/** Before step D4: a shard moves without its locks. */
+/** Starting point for step D4: a shard moves without its locks. */
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import type { CreateGroup } from '../../../../labs/lab5-sharding/types.ts';
 import { parts } from '../../../../solutions/lab5-sharding/index.ts';

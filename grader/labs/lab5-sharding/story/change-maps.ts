@@ -34,7 +34,10 @@ export async function changeMapsUntil(
   await Promise.all(controllers.map(work));
 }
 
-/** Runs up to four rounds of faults until `isEnough`, because a correct controller may be slow. */
+/**
+ * Repeats `runRound` until `isEnough` returns true, at most four times. A slow but correct
+ * controller may need more than one round to make enough progress.
+ */
 export async function repeatRounds(
   isEnough: () => boolean,
   runRound: (isFirst: boolean) => Promise<void>,
@@ -43,8 +46,9 @@ export async function repeatRounds(
 }
 
 /**
- * Waits until a round of faults is over, heals the cluster, and waits for the round's `traffic`. In
- * a run that ends with a bare majority, the last round stops at a random moment without healing.
+ * Waits for a round of faults to end, heals the cluster, and waits for `traffic` to finish. If the
+ * final check will run with only a bare majority connected, the last round instead stops at a
+ * random time and doesn't heal the cluster.
  */
 export async function endRound(
   story: ShardStory,

@@ -33,7 +33,7 @@ export class DirectoryStore {
     return this.#values.get(key) ?? null;
   }
 
-  /** Returns the writes that this event reveals. */
+  /** Processes an event, and returns any writes that are now known to have been executed. */
   observe(event: TraceEvent): readonly DirectoryWrite[] {
     if (event.type === 'probe') return this.#observeProbe(event);
     if (event.type !== 'deliver' && event.type !== 'send') return [];
@@ -70,7 +70,7 @@ export class DirectoryStore {
     return [answer, valueAfter(answer, asked)].flatMap((value) => this.#confirm(asked.key, value));
   }
 
-  /** Executes the unconfirmed write that produces `value`, which a reply has just revealed. */
+  /** Called when a reply shows that `key` held `value`. Applies the matching unconfirmed write. */
   #confirm(key: Key, value: Value): readonly DirectoryWrite[] {
     const unconfirmed = this.#unconfirmed.get(key) ?? [];
     const place = unconfirmed.findIndex((one) => valueAfter(this.read(key), one) === value);

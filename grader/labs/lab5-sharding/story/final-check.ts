@@ -1,4 +1,7 @@
-/** Ends a Lab 5 scenario, asking only for what its step requires. Rules judge all the answers. */
+/**
+ * The final check that runs at the end of a Lab 5 scenario. It uses only features that are required
+ * by the scenario's step. It just makes the calls, and the monitors check the results.
+ */
 import type { Millis, NodeId } from '#harness';
 import {
   askUntilAnswered,
@@ -62,7 +65,7 @@ class FinalCheck {
     else if (this.#step >= 'A3') await this.#moveShard(0);
     majority?.end();
     if (hasStore) await this.#compareReplicas();
-    // A scenario must reach its witnesses (coverage conditions) by itself.
+    // Discard witnesses (coverage conditions) that were reached only during the final check.
     for (const name of story.witnessed) if (!witnessed.has(name)) story.witnessed.delete(name);
   }
 
@@ -96,7 +99,10 @@ class FinalCheck {
     return this.#step >= 'B3' || map.isDone('InstallShard', move) ? move.to : undefined;
   }
 
-  /** The reachable servers of a key's owner. The leader has applied the most, so it comes first. */
+  /**
+   * Lists the reachable servers in the group that owns `key`. Sorts them by applied index, highest
+   * first, so that the likely leader is tried first.
+   */
   #listServers(key: Key): readonly NodeId[] {
     const story = this.#story;
     const owner = this.#findOwner(shardOf(key)) ?? '';
@@ -116,7 +122,7 @@ class FinalCheck {
     const [first] = keys;
     if (first === undefined) return;
     await this.#varySetup(first);
-    // A read gives up without a violation only if the scenario has left a permanent fault.
+    // Stop if a read fails. Either a rule has reported it, or a permanent fault is still active.
     for (const key of keys) if (!(await this.#read(key))) return;
     const newKey = createKey(shardOf(first));
     if (!story.hasTransactions)
@@ -144,7 +150,8 @@ class FinalCheck {
     const story = this.#story;
     const isBareMajority = this.#minority.length > 0;
     const listServers = (): readonly NodeId[] => this.#listServers(key);
-    // A restart could rescue a stuck server. Transaction scenarios restart groups themselves.
+    // Skip the restart when testing a bare majority, because it could hide a stuck server. Also
+    // skip it in transaction scenarios, which restart groups themselves.
     if (!isBareMajority && !story.hasTransactions) {
       const group = { servers: listServers(), key: createKey(shardOf(key)), hasSnapshots: true };
       await varyRecovery(story, group);
@@ -174,7 +181,7 @@ class FinalCheck {
     return this.#story.clientIds.filter((id) => this.#story.isUp(id) && this.#story.hasClerk(id));
   }
 
-  /** Picks a clerk and a key for each client, preferring a call that has failed. */
+  /** Picks a clerk and key for each client's final call, reusing those of a failed call if any. */
   #listCalls(newKey: Key): readonly { client: NodeId; clerk: number; key: Key }[] {
     const story = this.#story;
     // Before step B4, a new session could get the same ID as one from a different group.

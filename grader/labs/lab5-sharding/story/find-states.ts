@@ -1,4 +1,7 @@
-/** Finds the state relevant to a violation: as in Lab 4, plus the shard's last migration step. */
+/**
+ * Selects the node state to show in a failure report. This is the same state as in Lab 4, plus the
+ * last migration step of the shard involved.
+ */
 import type { NodeId, TraceEvent } from '#harness';
 import {
   findKvStates,
@@ -22,7 +25,10 @@ import { parseStep, parseStepReply } from './wire.ts';
 /** Violations of these rules don't depend on which group has the shard. */
 const CLERK_RULES = /(ends-by-deadline|honest-outcome|returns-own-answer|asks-seldom)$/;
 
-/** Returns the shard named by the proof's latest request that has one, or else the key's shard. */
+/**
+ * Finds the shard involved in a violation. Uses the latest cited request with a `shard` argument,
+ * and falls back to the shard of the requested key.
+ */
 function findShard(run: FailedRun): Shard | undefined {
   for (const { event, request = event } of run.proving) {
     const args = 'message' in request && isFields(request.message) && request.message['args'];
@@ -32,7 +38,7 @@ function findShard(run: FailedRun): Shard | undefined {
   return key === undefined ? undefined : shardOf(key);
 }
 
-/** Tracks a shard through the replies to its steps, because the log format is up to the student. */
+/** Infers a shard's state from migration replies, since we can't parse the student's log. */
 const createShardState = (shard: Shard, needsMove: boolean): InvolvedState => ({
   caption: `its last ok for shard ${shard}`,
   describeChange({ event, request }) {
@@ -65,7 +71,10 @@ const isAtDirectory = (event: TraceEvent): boolean =>
   ('from' in event && isDirectory(event.from)) ||
   ('to' in event && isDirectory(event.to));
 
-/** Matches routine directory events, which excludes writes and replies that carry a value. */
+/**
+ * Whether an event is routine directory activity, such as polling for a key that doesn't exist yet.
+ * Write requests and replies that contain a value don't count as routine.
+ */
 function isDirectoryRoutine({ event, request }: LinkedEvent): boolean {
   if (event.type !== 'send' && event.type !== 'deliver')
     return (event.type === 'probe' || 'cells' in event) && isDirectory(event.node);

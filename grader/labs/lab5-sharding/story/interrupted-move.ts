@@ -24,7 +24,7 @@ export function copySteps({ nemesis }: ShardStory) {
   const copies = STEPS.map((step) => nemesis.holdCopy(matchSteps(step)));
   return {
     copies,
-    /** Whether there is a copy of each of the three steps. */
+    /** Whether at least one freeze, one install and one delete have been duplicated. */
     isComplete: () => copies.every(({ count }) => count > 0),
     lift: () => copies.forEach((one) => one.lift()),
     release: () => copies.forEach((one) => one.release()),

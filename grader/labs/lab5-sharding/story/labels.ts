@@ -149,7 +149,11 @@ export const labels: TimelineLabels = guardLabels({
   describeAnswer,
 });
 
-/** Names a step `FreezeShard 3 for 7`, adding `re` for its reply. Other names are as in Lab 4. */
+/**
+ * Returns a function that labels messages. A migration request gets a label like
+ * `FreezeShard 3 for 7`, and its reply gets the prefix `re`. Other messages are labeled as in
+ * Lab 4.
+ */
 export function createMessageNamer(): NameMessage {
   const nameKvMessage = createKvMessageNamer();
   const steps = new Map<number, string>();

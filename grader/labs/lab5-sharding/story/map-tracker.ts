@@ -64,7 +64,7 @@ export type ConfigWrite = {
   readonly before: string | undefined;
   readonly at: Millis;
   readonly node: NodeId;
-  /** The directory's event that shows the write. */
+  /** The trace event from which we learned of the write. */
   readonly event: EventOf<'probe' | 'send' | 'deliver'>;
 };
 
@@ -77,7 +77,7 @@ export class MapTracker {
   readonly #directory = new DirectoryStore();
   readonly #onWrite: (write: ConfigWrite) => void;
   readonly #requests = new Map<number, StepRequest>();
-  /** When a server first answered a step with `ok`. */
+  /** The time of the first `ok` reply to each migration step. */
   readonly #done = new Map<string, Millis>();
 
   constructor(onWrite: (write: ConfigWrite) => void = () => {}) {
@@ -116,7 +116,7 @@ export class MapTracker {
     return open;
   }
 
-  /** When a server first confirmed a step. */
+  /** Returns the time of the first `ok` reply to a migration step, if there was one. */
   doneAt(step: StepMethod, { shard, num }: Pick<ShardMove, 'shard' | 'num'>): Millis | undefined {
     return this.#done.get(`${step} ${shard} ${num}`);
   }

@@ -1,7 +1,7 @@
 import { configNumber } from './map-tracker.ts';
 import type { ShardStory } from './shard-story.ts';
 
-/** Records a witness when two different values are submitted for the same configuration. */
+/** Marks `witness` as reached when two writes propose different values for one configuration. */
 export function watchRivals(story: ShardStory, witness: string): void {
   const texts = new Map<string, string>();
   story.onApplied(({ operation }) => {

@@ -1,4 +1,7 @@
-/** Uses the seed to vary setup that scenarios don't specify. Seed 1 gets the simplest setup. */
+/**
+ * Uses the seed to choose settings that a scenario leaves open, such as the group size. Seed 1 gets
+ * the simplest settings.
+ */
 import type { Intervention, NodeId } from '#harness';
 import { askUntilAnswered, keepLateRequests } from '#kit/lab4';
 import type { Key } from '#lab4';
@@ -10,8 +13,9 @@ import type { ShardStory } from './shard-story.ts';
 import { parseStep } from './wire.ts';
 
 /**
- * The `servers` option of `startCluster`, for a scenario that doesn't depend on server IDs. Groups
- * of three cost much more to simulate, so a story gets them on one seed in eight.
+ * Picks the `servers` option for `startCluster`. Use it only if the scenario doesn't depend on
+ * server IDs. Groups of three are much slower to simulate, so scripted scenarios use them on only
+ * one seed in eight.
  */
 export const varyGroupSize = (story: ShardStory, shape: Scenario['shape'] = 'story'): number =>
   story.vary('servers per group', shape === 'swarm' ? [1, 1, 1, 1, 3] : [1, 1, 1, 1, 3, 1, 1, 1]);
@@ -55,7 +59,7 @@ function keepLateSteps(story: ShardStory): void {
     const step = isEnabled && !forged && parseStep(message);
     if (!step || !lateSteps.has(story)) return;
     const id = `${formatStep(step)} to ${to}`;
-    // Holding a copy restarts the deadlines for progress, so don't copy every retry.
+    // Duplicate each step only once, because holding a duplicate resets the progress deadlines.
     if (held.get(id)?.copy.count) return;
     // This bypasses the nemesis, which would release the copy when the faults end.
     const copy = story.world.intervene({ kind: 'hold', copy: true }, { from: node, to, number });
@@ -76,7 +80,8 @@ export async function deliverLateSteps(
   const held = [...(lateSteps.get(story)?.values() ?? [])];
   lateSteps.delete(story);
   if (held.length === 0) return;
-  // Removing the key on every seed would hide a duplicate that empties the shard.
+  // Remove the key only on some seeds. The others need it to detect a duplicate request that
+  // wrongly empties the shard.
   if (!story.hasTransactions && story.vary('removed key', [false, true]))
     await askUntilAnswered(story, listServers, () => ({ op: 'put', key, value: null }));
   const latest = held.filter(({ shard }) => shard === shardOf(key)).slice(-LATEST_STEPS);

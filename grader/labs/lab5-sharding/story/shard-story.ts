@@ -19,7 +19,7 @@ const DIRECTORY: readonly NodeId[] = ['s1'];
 const PLANNER: NodeId = 'k1';
 /** The scenario stops waiting after this long, and leaves slow migrations to the progress rules. */
 const MAX_MOVE_TIME: Millis = 3000;
-/** Longer than any correct controller needs, whatever fails. */
+/** The timeout for a map change. It is long enough for any correct controller, even with faults. */
 const MAX_CHANGE_TIME: Millis = 30_000;
 
 type ClusterOptions = {
@@ -211,7 +211,7 @@ export class ShardStory extends KvStory {
   async install(shard: Shard, group: GroupId, num = 1): Promise<void> {
     const args = { shard, num, state: null };
     this.scriptedOwners.set(shard, group);
-    // Negative numbers can't collide with those of real calls.
+    // Use a negative call number, so that it can't collide with a real RPC's.
     const call = -++this.#forged;
     this.nemesis.forge('k1', group, { kind: 'rpc', method: 'InstallShard', call, args });
     await this.until(() => this.map.isDone('InstallShard', { shard, num }), MAX_MOVE_TIME);

@@ -45,7 +45,7 @@ export function replaceKeys(
   return story.transact(client, operations, options);
 }
 
-/** Reads the keys in one transaction, and replaces the values that it read in a second. */
+/** Runs two transactions: the first reads the keys, and the second replaces their values. */
 export async function transfer(
   story: ShardStory,
   client: NodeId,
@@ -56,7 +56,10 @@ export async function transfer(
   if (read.status === 'ok') await replaceKeys(story, client, keys, read.answers, options);
 }
 
-/** Has c1 write a and read b while c2 writes b and reads a. With `both`, each writes both keys. */
+/**
+ * Runs two conflicting transactions concurrently: c1 writes key `a` and reads `b`, while c2 writes
+ * `b` and reads `a`. If `both` is true, each client writes both keys.
+ */
 export async function crossTransactions(story: ShardStory, both: boolean): Promise<void> {
   const change = async (client: NodeId, key: Key, other: Key): Promise<void> => {
     if (both) return transfer(story, client, [key, other]);
@@ -128,7 +131,7 @@ export async function runTransactions(
   );
 }
 
-/** Observes each transaction that returns after successfully writing several keys. */
+/** Calls `look` whenever a transaction returns after successfully writing two or more keys. */
 export function onWritten(story: ShardStory, look: (client: NodeId) => void): void {
   const called = new Map<number, readonly TransactionOperation[]>();
   story.on('invoke', ({ method, call, args }) => {
@@ -155,7 +158,7 @@ export const isLockedReply = (message: Plain): boolean => isPrepareReply(message
 /** Whether a message confirms that a prepare has locked its keys. */
 export const isPreparedReply = (message: Plain): boolean => isPrepareReply(message, 'prepared');
 
-/** Observes each reply in which a server confirms that it has locked keys for `client`. */
+/** Calls `look` whenever a server tells `client` that it has locked the requested keys. */
 export function onPrepared(
   story: ShardStory,
   client: NodeId,

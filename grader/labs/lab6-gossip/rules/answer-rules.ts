@@ -40,8 +40,8 @@ export const ANSWER_RULES: readonly RuleId[] = [
 ];
 
 /**
- * The writes that a put or remove definitely supersedes once it is confirmed, and the writes that
- * its session then knows to be superseded.
+ * The earlier writes that a put or remove supersedes. Once it is confirmed, the writes in
+ * `definite` are certainly superseded, and its session knows that those in `knownToSession` are.
  */
 type Superseded = {
   readonly definite: readonly Write[];
@@ -58,8 +58,8 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
   );
   readonly #bounds = new Bounds(this.#connections);
   /**
-   * The session guarantees that this scenario checks. A disabled one must not add to the writes
-   * that a replica is required to have, or the other rules would end up enforcing it.
+   * Which session guarantees this scenario checks. Disabled guarantees must be ignored when
+   * computing the writes that a replica must have, or other rules would enforce them by accident.
    */
   readonly #guarantees = {
     seen: isChecked(this.context, 'session-goes-forward'),
@@ -115,7 +115,8 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     if (!open?.write) return;
     const { call, write } = open;
     const query = toQuery(call.request);
-    // The grader's read counts as evidence on its own, even if a crash interrupts the write.
+    // The grader reads the key just before a put or remove. Treat that read as a separate call, so
+    // that its result still counts if a crash interrupts the write.
     const look: Call = { ...call, request: query, at, event };
     if (!isReadAnswer(data, query)) return this.#reportMalformed(look, data);
     if (data !== 'not-yet') call.found = data.found;
@@ -187,7 +188,7 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     };
   }
 
-  /** Checks a read's result, and returns the adds or puts that it definitely shows. */
+  /** Checks a read's result, and returns the adds or puts that the read must have seen. */
   #check(call: Call, found: Found, later?: Write): readonly Write[] {
     call.found = found;
     const writes = this.#writesOn(call).filter((write) => write !== later);

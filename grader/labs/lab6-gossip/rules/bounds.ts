@@ -66,7 +66,7 @@ export class Bounds {
     else fact.set(call.node, { first: call, last: call });
   }
 
-  /** Returns why this call's answer must reflect the fact, or undefined if it needn't. */
+  /** Returns the reason why `call` is required to see `fact`, or undefined if it isn't required. */
   findObligation(fact: Fact, call: Call): Obligation | undefined {
     const own = fact.get(call.node);
     if (own) return { kind: 'own', call: own.last };

@@ -45,8 +45,8 @@ export type Call = {
 };
 
 /**
- * The evidence that a write has arrived, or that it has been superseded. Maps each replica to the
- * first and last calls that showed this.
+ * Records which replicas are known to have received a write, or to have superseded it. For each
+ * replica, stores the first and last calls whose results showed this.
  */
 export type Fact = Map<NodeId, { readonly first: Call; last: Call }>;
 
@@ -62,12 +62,12 @@ export type Write = {
   readonly definiteSuperseders: Write[];
 };
 
-/** The reason why an answer must reflect a fact, with the earlier call that is the evidence. */
+/** Why a call is required to see a `Fact`. `call` is the earlier call to cite as evidence. */
 export type Obligation =
   | { readonly kind: 'own' | 'spread' | 'seen'; readonly call: Call }
   /**
-   * A causal dependency. In `call`, the session saw the write `effect`. The session that made that
-   * write had seen the fact earlier, in `learnedIn`.
+   * A causal dependency. A session saw the fact in the call `learnedIn`, and then wrote `effect`.
+   * The current session saw `effect` in `call`, so it must see the fact too.
    */
   | {
       readonly kind: 'cause';

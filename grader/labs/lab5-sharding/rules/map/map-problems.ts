@@ -24,7 +24,10 @@ const countOf = (owners: Owners, groups: readonly GroupId[]): readonly number[] 
 const countMoves = (before: Owners, after: Owners): number =>
   after.filter((owner, shard) => owner !== before[shard]).length;
 
-/** The fewest moves that balance the map. The groups with the most shards keep the extra ones. */
+/**
+ * Returns the minimum number of moves needed to balance the map. If the shards don't divide evenly,
+ * the groups that already have the most get one extra each.
+ */
 export function fewestMoves(before: Owners, groups: readonly GroupId[]): number {
   const [share, rest] = [Math.floor(SHARDS / groups.length), SHARDS % groups.length];
   const counts = countOf(before, groups).toSorted((a, b) => b - a);
@@ -70,7 +73,7 @@ export function findBalanceProblem(
   return { rule: 'balanced', text };
 }
 
-/** Checks a new configuration. If the set of groups is unchanged, assumes that it was a `move`. */
+/** Checks a new configuration. A change that adds or removes no groups is treated as a `move`. */
 export function findConfigProblem(before: Config, after: Config): MapProblem | undefined {
   const groups = Object.keys(after.groups);
   if (!isDeepEqual(Object.keys(before.groups).toSorted(), groups.toSorted()))
@@ -131,7 +134,7 @@ export function findChangeProblem(
   return findConfigProblem(before, after);
 }
 
-/** Whether a configuration already reflects a change, or the change is impossible. */
+/** Whether `change` would have no effect, because it is already applied or isn't allowed. */
 export function includesChange(config: Config, change: Change): boolean {
   return groupsAfter(config, change) === undefined;
 }

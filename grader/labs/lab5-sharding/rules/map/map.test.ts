@@ -157,7 +157,10 @@ describe('only-the-change, in the directory', () => {
 });
 
 describe('a directory with more clients than sessions', () => {
-  /** k1's cas is applied and gets `reply`. If that is `EXPIRED`, k2 writes its own version. */
+  /**
+   * Builds a run in which k1 tries to write configuration 2 and receives `reply`. If the reply is
+   * `EXPIRED`, k2 then writes a different configuration 2.
+   */
   const race = (reply: object): HandWrittenShardRun => {
     const run = new HandWrittenShardRun().writeFirst();
     for (let i = 0; i < 21; i++) run.deliver(run.send('c1', 's1', 'RegisterClient', {}));

@@ -9,7 +9,10 @@ import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
 
 const RULES = ['steps-after-commit'] as const;
 
-/** Only checks that the group applied some entry, since programs choose their own log format. */
+/**
+ * Students choose their own log format, so we can't tell which entry holds a step. The rule only
+ * requires the group to have applied at least one entry since the configuration was written.
+ */
 export const commitRules = {
   rules: RULES,
   watch({ report }: RuleContext<typeof RULES>, facts: RunFacts): RunWatcher {

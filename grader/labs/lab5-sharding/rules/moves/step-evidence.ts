@@ -1,4 +1,4 @@
-/** Adds migration steps to a proof, since they often explain a shard's inconsistent results. */
+/** Adds migration steps to failure reports, since a bad migration often explains a wrong result. */
 import type { EventOf, Plain, TraceEvent } from '#harness';
 import type { Operation } from '#lab4';
 import { shardOf, type Shard } from '../../../../../labs/lab5-sharding/types.ts';
@@ -23,7 +23,7 @@ export class StepEvidence {
   readonly #arrivals: Arrival[] = [];
   readonly #handovers: Handover[] = [];
   readonly #shards = new Map<number, Shard>();
-  /** If the current event is a call's return, the shard of that call's key. */
+  /** The shard accessed by the call that just returned. Undefined after any other kind of event. */
   #shard: Shard | undefined;
   /** Whether the call went through a clerk. If not, the proof cites only suspicious steps. */
   #isClerkCall = false;
@@ -81,7 +81,7 @@ export class StepEvidence {
     );
   }
 
-  /** Adds the shard's most recent steps to a proof, going no further back than its first event. */
+  /** Adds the shard's latest migration steps to `events`, skipping steps that predate them all. */
   addTo(events: readonly Evidence[]): readonly Evidence[] {
     const since = Math.min(...events.map(({ at }) => at));
     const all = this.#arrivals.filter(

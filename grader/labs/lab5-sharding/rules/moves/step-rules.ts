@@ -30,7 +30,9 @@ export const stepRules = {
 class StepRules extends RulesWithFacts<Context, RunFacts> {
   readonly #frozenFor = new Map<Shard, number>();
   readonly #deletesSinceFreeze = new Map<Shard, AnsweredStep>();
-  /** For each shard, the newest configuration in which it is known to have reached its owner. */
+  /**
+   * For each shard, the configuration number of the latest migration known to have delivered it.
+   */
   readonly #arrivedFor = new Map<Shard, number>();
   /** The delivery IDs of freezes that arrived after their migration's delete. */
   readonly #lateFreezes = new Set<number>();
@@ -65,7 +67,8 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
     if (!move) return `Configuration ${num} does not move shard ${shard}.`;
     const group = method === 'InstallShard' ? move.to : move.from;
     if (this.facts.groupOf(to) === group) return undefined;
-    // A shrunk run may never start the recipient, so also look for it in the configuration.
+    // Shrinking may remove the recipient from the run. In that case, use the configuration to find
+    // out whether it belongs to the right group.
     const { groups } = map.configs[method === 'InstallShard' ? num : num - 1] ?? {};
     if (!this.facts.roles.has(to) && findOwn(groups, group ?? '')?.includes(to)) return undefined;
     return `Configuration ${num} moves shard ${shard} from ${move.from ?? 'nobody'} to ${move.to}.`;
@@ -112,7 +115,7 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
     if (reply.state !== null) {
       this.#deletesSinceFreeze.delete(shard);
       this.#frozenFor.set(shard, num);
-      // The group has the data, so the shard's earlier migrations must have reached it.
+      // The group returned the shard's data, so all earlier migrations must have delivered it.
       this.#recordArrival(shard, num - 1);
       if (!this.#lateFreezes.has(delivery)) return;
       const text =

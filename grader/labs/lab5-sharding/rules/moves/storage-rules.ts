@@ -38,8 +38,8 @@ export const MAX_DELETE_TIME: Millis = 2000;
 
 class StorageRule extends RulesWithFacts<Context, RunFacts> {
   /**
-   * The shard of each written value. A value is dropped once it has been returned to a clerk,
-   * because a session may keep it as a saved result.
+   * Maps each written value to its shard. We stop tracking a value once it has been returned to a
+   * clerk, because the group may legitimately cache it in that clerk's session.
    */
   readonly #texts = new Map<string, Shard>();
   readonly #applied = new Map<GroupId, number>();
@@ -81,8 +81,8 @@ class StorageRule extends RulesWithFacts<Context, RunFacts> {
   }
 
   /**
-   * Requires the old copy to be gone `MAX_DELETE_TIME` after the install, even without a delete
-   * request.
+   * Requires the old owner to delete its copy within `MAX_DELETE_TIME` of the install, even if it
+   * never receives DeleteShard.
    */
   #expectDelete({ shard, num }: MoveArgs): void {
     this.context.after(MAX_DELETE_TIME, () => {

@@ -108,7 +108,10 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     );
   }
 
-  /** Overlapping calls are reported only when another progress rule fails, as the likely cause. */
+  /**
+   * Reports overlapping calls as the likely cause of a stall. Called only when another progress
+   * rule has failed.
+   */
   #reportOverlap(): void {
     const overlap = this.#overlaps.findRecent(this.context.now());
     if (overlap) this.#reportStall('one-call-at-a-time', overlap);
@@ -156,8 +159,8 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
       const called = cite(event, `starts ${asked}`);
       const move = this.#findOpenMove(shards);
       const stuck = move && this.stalls.describeMove(move);
-      // Blame the stalled migration instead of the client. `shards-arrive` is off before step B3,
-      // so the slow call is reported below as well.
+      // If a migration has stalled, report that first, since the client isn't at fault. We still
+      // report the slow call below, because `shards-arrive` is disabled before step B3.
       if (stuck && rule !== 'changes-succeed')
         this.#reportStall('shards-arrive', {
           ...stuck,
@@ -215,7 +218,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
 
   expectArrival({ num, at, event }: ConfigWrite): void {
     const { map } = this.facts;
-    // A newer configuration excuses a late shard only if it moves that shard again.
+    // Ignore shards that a newer configuration has moved again. All others must arrive on time.
     const findLate = (): ShardMove | undefined =>
       map
         .movesOf(num)
@@ -254,7 +257,8 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     const asked = `${client} ${session?.clientId} ${operation.key}`;
     const reads = [...(this.#reads.get(asked) ?? []), event].filter((one) => at - one.at < 1000);
     this.#reads.set(asked, reads);
-    // Without a session, a request does not show which clerk of the client has sent it.
+    // We can't tell which clerk sent a request that has no session, so multiply the limit by the
+    // number of clerks.
     if (reads.length <= MAX_READS_PER_SECOND * (session ? 1 : role.clerks)) return;
     this.#reportOverlap();
     const text =

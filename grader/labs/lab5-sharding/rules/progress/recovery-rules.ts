@@ -34,8 +34,8 @@ class RecoveryRules extends RulesWithFacts<Context, RunFacts> {
   #hasTransactions = false;
 
   /**
-   * Passes calls, returns and crashes to Lab 4's monitor. It doesn't get messages, because it uses
-   * them only to detect stuck calls, which Lab 5's `calls-succeed` already does.
+   * Forwards calls, returns and crashes to Lab 4's monitor. Messages aren't forwarded: the monitor
+   * needs them only to detect stuck calls, and Lab 5's `calls-succeed` already covers those.
    */
   observe(event: TraceEvent): void {
     this.#quiet.observe(event);

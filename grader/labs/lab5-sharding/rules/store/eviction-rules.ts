@@ -1,6 +1,6 @@
 /**
- * Checks that a shard doesn't evict recent sessions. `keeps-sessions` applies only until the shard
- * has had more than 20 clients.
+ * Checks that a shard doesn't evict recent sessions. This complements `keeps-sessions`, which stops
+ * checking a shard once it has had more than 20 clients.
  */
 import type { EventOf, Millis, RpcMessage } from '#harness';
 import { formatOperation, parseClientRequest } from '#kit/lab4';
@@ -28,7 +28,10 @@ export const evictionRules = {
   },
 };
 
-/** A request that opens or uses a session. It can take effect until it has a definite reply. */
+/**
+ * A request that opens or uses a session. We assume that it may take effect at any time until the
+ * server replies with a status other than `unknown`.
+ */
 type SessionUse = {
   readonly shard: Shard;
   readonly received: EventOf<'deliver'>;

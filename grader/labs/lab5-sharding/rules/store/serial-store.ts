@@ -16,7 +16,7 @@ export class SerialStore {
   isExact = true;
   #isBusy = false;
   readonly #written = new Map<Key, LastWrite>();
-  /** The value that an aborted transaction tried to write to each key, until the next write. */
+  /** Values that aborted transactions tried to write. A later write to the key clears its entry. */
   readonly #refused = new Map<Key, LastWrite>();
 
   begin(): void {

@@ -36,7 +36,7 @@ type Holder = {
 
 class ServingRule extends RulesWithFacts<Context, RunFacts> {
   readonly #holders = new Map<Shard, Holder>();
-  /** The highest configuration number in each shard's steps. A step with a lower one is stale. */
+  /** The highest configuration number seen for each shard, used to recognize stale steps. */
   readonly #newest = new Map<Shard, number>();
   /** The requests that reached their shard's holder, by delivery ID. */
   readonly #due = new Map<number, { readonly operation: Operation; readonly holder: Holder }>();

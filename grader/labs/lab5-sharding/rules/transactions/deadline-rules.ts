@@ -31,7 +31,10 @@ export const deadlineMonitor: MonitorFactory = {
   },
 };
 
-/** Presents a transaction as a call of its first operation, and hides ordinary calls. */
+/**
+ * Rewrites events for Lab 4's monitor. A transaction becomes an ordinary call containing just its
+ * first operation. Real calls are renamed so that the monitor ignores them.
+ */
 function toCall(event: TraceEvent): TraceEvent {
   if (event.type !== 'invoke') return event;
   if (event.method === 'call') return { ...event, method: 'single call' };

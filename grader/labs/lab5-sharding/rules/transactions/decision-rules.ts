@@ -21,9 +21,9 @@ export const decisionMonitor: MonitorFactory = {
 };
 
 /**
- * Adds a likely cause to another monitor's reports: a message that contradicted a decision in the
- * directory. This helps before step D2, when the decision rules are still off because programs
- * don't have to record their decisions yet.
+ * Wraps a monitor so that its reports also mention a likely cause: a message that contradicted the
+ * commit or abort decision in the directory. This is useful before step D2, when programs don't
+ * have to record decisions yet and the decision rules are disabled.
  */
 export const explainByDecisions = (other: MonitorFactory): MonitorFactory => ({
   rules: other.rules,

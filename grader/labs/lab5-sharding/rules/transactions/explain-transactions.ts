@@ -1,4 +1,4 @@
-/** Explains why a history isn't strictly serializable, claiming only what its calls prove. */
+/** Explains why a history isn't strictly serializable, using only the calls and their results. */
 import type { Dependency, Millis, Transaction, TransactionError } from '#harness';
 import { formatKey, formatValue } from '#kit/lab4';
 import type { Key, Value } from '#lab4';

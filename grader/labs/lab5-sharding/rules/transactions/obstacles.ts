@@ -29,7 +29,7 @@ export class Obstacles {
   readonly #locks = new Map<string, KnownLock>();
   /** The client that first locked keys for each transaction. */
   readonly #owners = new Map<string, NodeId>();
-  /** The latest request, from any node, to abort one of each client's transactions. */
+  /** For each client, the latest request by any node to abort one of its transactions. */
   readonly #aborts = new Map<string, Evidence>();
 
   observe(event: TraceEvent): void {
@@ -59,7 +59,7 @@ export class Obstacles {
     this.#aborts.set(owner, cite(event, `asks the directory to abort transaction ${name}`));
   }
 
-  /** Cites the `locked` replies to a client that no later reply has superseded. */
+  /** Returns a client's `locked` replies, counting only each server's latest prepare reply. */
   findLocks(of: NodeId, since: Millis): Evidence[] {
     return this.#locksAgainst(of, since).map(({ evidence }) => evidence);
   }

@@ -35,11 +35,14 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
   readonly #operations = new Map<number, readonly Operation[]>();
   /** The key-value pairs written so far. */
   readonly #versions = new Set<string>();
-  /** Whether each value so far identifies its writer, as the checker requires. */
+  /**
+   * False once a value has been written to the same key twice. The checker needs unique values to
+   * tell which write a read saw.
+   */
   #areValuesDistinct = true;
   readonly #open = new Map<number, Transaction>();
   readonly #history = new Map<Transaction, Times>();
-  /** Each transaction's return, or its call while it has no result. */
+  /** The event to cite for each transaction: `return` if it has a result, otherwise `invoke`. */
   readonly #events = new Map<Transaction, EventOf<'invoke' | 'return'>>();
 
   observe(event: Parameters<Monitor['observe']>[0]): void {

@@ -29,7 +29,7 @@ function findStepReplyError(method: string, reply: Plain): string | undefined {
   return hasState ? undefined : 'the state of the shard, or null';
 }
 
-/** Part D: describes what a malformed transaction request lacks. */
+/** Validates a transaction request. Returns a description of the missing field, if any. */
 function findTransactionError(method: string, args: Plain): string | undefined {
   const { shard, id, operations, commit } = isFields(args) ? args : {};
   if (!isShard(shard)) return `a shard from 0 to ${SHARDS - 1}`;
@@ -38,7 +38,10 @@ function findTransactionError(method: string, args: Plain): string | undefined {
   return Array.isArray(operations) ? undefined : 'operations';
 }
 
-/** Describes what a malformed Lab 5 message lacks. Lab 4's monitor checks the other messages. */
+/**
+ * Validates a Lab 5 message, and returns a description of the missing field, if any. Other messages
+ * are left to Lab 4's monitor.
+ */
 function findError({ kind, method, ...rest }: RpcMessage): string | undefined {
   if ((method === 'PrepareTransaction' || method === 'DecideTransaction') && 'args' in rest)
     return findTransactionError(method, rest.args);

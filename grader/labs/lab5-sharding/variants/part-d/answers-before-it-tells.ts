@@ -5,7 +5,10 @@ import { parts } from '../../../../../solutions/lab5-sharding/index.ts';
 import { TransactionalClerk } from '../../../../../solutions/lab5-sharding/transactions.ts';
 
 class Variant extends TransactionalClerk {
-  /** A separate clerk sends the notifications in order, so they can't overlap this one's calls. */
+  /**
+   * A second clerk that notifies the groups in the background, one decision at a time. The main
+   * clerk can't do this, because it may already be busy with its next call.
+   */
   protected teller: TransactionalClerk | undefined;
   protected telling: Promise<void> = Promise.resolve();
 

@@ -1,6 +1,7 @@
 /**
  * A store that is as eager and chatty as the contract permits. Clerks and controllers poll the
- * directory, all controllers run every migration, and servers reply `wrong-group` on arrival.
+ * directory, and all controllers run every migration. Servers reply `wrong-group` as soon as a
+ * request arrives, without going through the log.
  */
 import type { NodeId } from '#harness';
 import type { ClientRequestArgs } from '#lab4';

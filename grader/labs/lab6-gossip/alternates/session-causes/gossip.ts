@@ -16,7 +16,7 @@ const RELAY_WAIT = 120;
 const REPAIR_EVERY = 240;
 /** Anti-entropy skips writes from this many recent rounds, to give the fast path time. */
 const GRACE_ROUNDS = 3;
-/** A UTF-16 unit of JSON takes at most 3 bytes, so this fits into a datagram. */
+/** Maximum JSON length of a batch. Even at 3 bytes per UTF-16 unit, it fits in a datagram. */
 const PARCEL_LENGTH = 20_000;
 
 type Message =
@@ -82,7 +82,7 @@ function startRepair(
   };
 }
 
-/** A token covers the writes to keys that its session used, not everything that the replica had. */
+/** Reads a token's version vector, which is built only from the keys that the session has used. */
 function seenBy(token: Token): Vector {
   return (token as Vector | null) ?? [];
 }

@@ -12,7 +12,7 @@ export function join(a: Vector, b: Vector): Vector {
   return Array.from({ length }, (_, origin) => Math.max(a[origin] ?? 0, b[origin] ?? 0));
 }
 
-/** The first `count` writes of one replica. */
+/** Returns a vector that covers only the first `count` writes from replica `origin`. */
 export function prefix(origin: number, count: number): Vector {
   return Array.from({ length: origin + 1 }, (_, i) => (i === origin ? count : 0));
 }

@@ -2,7 +2,7 @@ import type { Millis, NodeId } from '#harness';
 import { GossipReplica } from '../../../../../solutions/lab6-gossip/gossip.ts';
 import type { Write } from '../../../../../solutions/lab6-gossip/merge.ts';
 
-/** Sends each of its own writes to all others immediately. That is correct, but not cheap. */
+/** Sends each local write directly to every peer at once. Correct, but uses many messages. */
 export class DirectReplica extends GossipReplica {
   protected override readonly batchTime: Millis = 0;
 
