@@ -125,7 +125,7 @@ export class MapTracker {
     return this.doneAt(step, move) !== undefined;
   }
 
-  /** Whether the new owners of a configuration have installed their shards. */
+  /** Whether every shard that this configuration moves has been installed by its new owner. */
   hasArrived(num = this.newest.num): boolean {
     return this.movesOf(num).every((move) => this.isDone('InstallShard', move));
   }
