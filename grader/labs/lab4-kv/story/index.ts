@@ -11,6 +11,7 @@ import { createMessageNamer, labels } from './labels.ts';
 import { runFinalCheck } from './final-check.ts';
 import { keepLateRequests } from './setup.ts';
 
+export { findMissingField as findMissingKvField };
 export { clerkRules } from '../rules/progress/clerk-rules.ts';
 export { commitRules } from '../rules/log/commit-rules.ts';
 export { HISTORY_RULES } from '../rules/history/explain-violation.ts';

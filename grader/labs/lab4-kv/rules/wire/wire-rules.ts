@@ -1,6 +1,6 @@
 /** Checks that clerks and servers send, propose and save only what the contract allows. */
 import type { EventOf, Plain, RpcMessage } from '#harness';
-import { kit as raftKit } from '#kit/lab3';
+import { findMissingRaftField } from '#kit/lab3';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
 import { cite, formatInteger, isFields, toText } from '../../../../kit/values.ts';
 import { isKvMessage } from '../../story/wire.ts';
@@ -58,7 +58,7 @@ function findError(message: Plain): string | undefined {
 }
 
 export const findMissingField = (message: RpcMessage, from: string): string | undefined =>
-  isKvMessage(message) ? findError(message) : raftKit.findMissingField?.(message, from);
+  isKvMessage(message) ? findError(message) : findMissingRaftField(message, from);
 
 type Report = RuleContext<typeof RULES>['report'];
 

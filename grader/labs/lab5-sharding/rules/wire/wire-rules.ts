@@ -1,6 +1,6 @@
 /** Checks that nodes send and save data in the formats defined in types.ts. */
 import type { Plain, RpcMessage, TraceEvent } from '#harness';
-import { kit as kvKit, wireMonitor as kvWireMonitor } from '#kit/lab4';
+import { findMissingKvField, wireMonitor as kvWireMonitor } from '#kit/lab4';
 import { SHARDS } from '../../../../../labs/lab5-sharding/types.ts';
 import type { Monitor, MonitorFactory } from '../../../../kit/monitor.ts';
 import { cite, isFields, toText } from '../../../../kit/values.ts';
@@ -58,7 +58,7 @@ const isRefusal = (message: Plain): boolean =>
   ((message as { reply?: { status?: string } } | null)?.reply?.status ?? '') === 'wrong-group';
 
 export const findMissingField = (message: RpcMessage, from: string): string | undefined =>
-  findError(message) ?? (isRefusal(message) ? undefined : kvKit.findMissingField?.(message, from));
+  findError(message) ?? (isRefusal(message) ? undefined : findMissingKvField(message, from));
 
 export const wireMonitor: MonitorFactory = {
   rules: RULES,
