@@ -16,7 +16,7 @@ const MAX_RUNS = 200;
 export type SampledPiece = SoakSubject & {
   readonly limits: SeedLimits;
   readonly sample: WitnessSample;
-  /** This scenario's share of the acceptable chance of missing a witness. */
+  /** The highest acceptable chance of missing a witness: this scenario's share of the total. */
   readonly maxChance: number;
 };
 
@@ -44,9 +44,9 @@ async function addRun(
 }
 
 /**
- * Runs each piece (one program in one scenario) until the chance that grading misses one of its
- * coverage conditions is known to be small enough.
- * @returns a line for each piece that has failed
+ * Samples runs of each piece (one program in one scenario). Stops once the sample shows that
+ * grading is sufficiently unlikely to miss a coverage condition.
+ * @returns a message for each piece that failed
  */
 export async function sampleWitnesses(
   pieces: readonly SampledPiece[],

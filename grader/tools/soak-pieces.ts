@@ -11,7 +11,7 @@ export type SoakSubject = {
   readonly name: string;
   readonly scenario: string;
   readonly submission: string;
-  /** The labs it depends on that don't use the reference solution. */
+  /** Earlier labs for which this program uses something other than the reference solution. */
   readonly studentLabs?: readonly string[];
 };
 

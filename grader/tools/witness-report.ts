@@ -1,7 +1,7 @@
 import { needsMoreRuns, type SampledPiece } from './sample-witnesses.ts';
 import { listWitnessOdds, MAX_MISS_CHANCE, sumChances, type WitnessOdds } from './witness-odds.ts';
 
-/** How many of a program's witnesses are printed. The table has all of them. */
+/** How many witnesses to print per program. The TSV output lists all of them. */
 const SHOWN_WITNESSES = 3;
 
 type Row = WitnessOdds & { readonly program: string; readonly scenario: string };
@@ -21,7 +21,10 @@ const describeRow = ({ scenario, witness, hits, runs, seeds, chance }: Row): str
   `    ${scenario} "${witness}": reached in ${hits} of ${runs} runs; ` +
   `all ${seeds} seeds miss it: ${formatChance(chance)}`;
 
-/** Judges one program, and lists its rarest witnesses, or the riskiest ones if it fails. */
+/**
+ * Checks a program's chance of missing a witness against the limit. Also lists its rarest witnesses
+ * or, if the check fails, the witnesses most likely to be missed.
+ */
 export function judgeOdds(
   name: string,
   pieces: readonly SampledPiece[],

@@ -38,7 +38,7 @@ export type RunDocument<Events = readonly TraceEvent[]> = {
   readonly scenario: string;
   /** The scenario's title, which states the property that it tests. */
   readonly title: string;
-  /** In the lab's order, which lists root causes before their symptoms. */
+  /** The rules in the order that the lab defines them: root causes before their symptoms. */
   readonly rules: readonly RuleSummary[];
   readonly runs: readonly RecordedRun<Events>[];
 };

@@ -5,8 +5,9 @@ import { ROOT } from '../../engine/paths.ts';
 const FORMATTER = 'grader/engine/install/formatter/node_modules';
 
 /**
- * Links the course's packages into a copy of it. The copy has its own node_modules folder, so files
- * cached there, such as bundles, are deleted with it.
+ * Symlinks the installed packages into a copy of the course. Each package is linked separately so
+ * that the copy has its own node_modules folder. Deleting the copy then also deletes any bundles or
+ * other files cached there.
  */
 export function linkPackages(copy: string): void {
   const packages = path.join(copy, 'node_modules');

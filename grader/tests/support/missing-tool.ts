@@ -1,6 +1,7 @@
 /**
- * Warns that tests are skipped for lack of a tool, since the test summary shows only a count.
- * @throws in CI on Linux, where `.ci/install-tools` has installed every tool
+ * Warns that tests were skipped because a tool is missing. The test summary would only show how
+ * many were skipped, not why.
+ * @throws in CI on Linux, where `.ci/install-tools` should have installed every tool
  */
 export function reportMissingTool(tests: string, why: string): void {
   if (process.env['CI'] && process.platform === 'linux')

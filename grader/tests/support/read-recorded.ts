@@ -4,8 +4,8 @@ import { expect } from 'vitest';
 import { ROOT } from '../../engine/paths.ts';
 
 /**
- * Reads expected text from a file. Unlike with a snapshot, `--update` writes it immediately,
- * because later tests read the file.
+ * Reads expected text from a file. With `--update`, first overwrites the file with `current`. A
+ * vitest snapshot would be written too late for the other tests that read this file.
  */
 export function readRecorded(file: string, current: string): string | undefined {
   const place = path.join(ROOT, file);

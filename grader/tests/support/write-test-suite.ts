@@ -1,7 +1,10 @@
 import path from 'node:path';
 import { createTestFolder, writeFiles } from './temp-folder.ts';
 
-/** Writes a temporary suite with a Part B scenario for each `run` body, which starts on line 5. */
+/**
+ * Writes a temporary suite with one Part B scenario per entry in `bodies`. Each entry becomes the
+ * body of the scenario's `run` function, starting on line 5 of the generated file.
+ */
 export function writeTestSuite(
   lab: string,
   bodies: Readonly<Record<string, string>>,

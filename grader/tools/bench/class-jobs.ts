@@ -17,11 +17,11 @@ export type ClassCost = {
 };
 
 const LAB = findLab('lab1');
-/** The file that a simulated student leaves out, so that students with the same design differ. */
+/** Simulated students omit different files, so that submissions of the same design still differ. */
 const OMITTED = ['', 'sealed-net.ts', 'durable-client.ts', 'payments.ts'];
 const SAMPLE_MS = 250;
 
-/** Reads a program as a student would submit it, with copies of the files that it borrows. */
+/** Reads a program as a self-contained submission, copying in any files from other designs. */
 function readDesign(folder: string): [name: string, text: string][] {
   return [...readCourseSources(folder)]
     .filter(([name]) => name.endsWith('.ts') && !LAB.given.includes(name))
@@ -74,8 +74,8 @@ export async function measureClass(
     const [code] = await once(child, 'close').finally(() => clearInterval(timer));
     if (code !== 0) throw new Error(`the class wasn't graded: ${output}`);
     const table = fs.readFileSync(out);
-    // Require every program to earn points. One that doesn't build takes almost no time to grade,
-    // which would skew the measurement.
+    // Require every program to earn points. A program that fails to build takes almost no time to
+    // grade, which would skew the measurement.
     if (String(table).match(/^s\d+,[1-9]/gm)?.length !== students)
       throw new Error(`not every program earned points: ${String(table)}`);
     return { seconds: parseTimes(output), peakMib, table };

@@ -22,7 +22,7 @@ export type BenchLines = AsyncGenerator<BenchLine>;
 
 /** The limit on the cost of a simulated event, relative to a bare heap push and pop. */
 const MAX_HEAP_RATIO = 6;
-/** The limit on a host's memory after all seeds, relative to after the first 1,000. */
+/** The limit on a host's memory growth between the 1,000th seed and the last, as a ratio. */
 const MAX_MEMORY_GROWTH = 1.1;
 /** The limit on the checker's time for any one history, relative to the baseline search. */
 const MAX_SEARCH_RATIO = 1.2;
@@ -35,12 +35,15 @@ const MAX_STEP_RATIO = 0.04;
 const MAX_RUN_PAGE_KB = 1000;
 /** The limit on the site's build time, relative to just rendering the Markdown. */
 const MAX_SITE_RATIO = 5;
-/** How much more the game may download than a note with Raft figures. */
+/** The game's download size may exceed that of a note with Raft figures by at most this much. */
 const MAX_GAME_EXTRA_KB = 30;
 /** The minimum speedup from group commit on real servers. */
 const MIN_GROUP_COMMIT_RATIO = 1.2;
 
-/** The editor's download limit through its first grading run: Lab 1's size in 1.1.0, plus 10%. */
+/**
+ * The most that the editor may download to open a lab and grade it once. This is the size measured
+ * for Lab 1 in 1.1.0, plus 10%.
+ */
 const MAX_EDITOR_KB = 522;
 /** The limit on the CPU time to grade in the browser, relative to Node. */
 const MAX_BROWSER_RATIO = 2;
@@ -200,7 +203,10 @@ export async function* judgeClassSize(): BenchLines {
   yield* await benchClassSize();
 }
 
-/** More jobs must not cost more CPU time, and more students must not cost more memory. */
+/**
+ * Checks that CPU time stays roughly flat as `--jobs` increases, and that memory usage stays
+ * roughly flat as the class grows.
+ */
 export async function* judgeClassJobs(): BenchLines {
   if (process.platform === 'win32') {
     yield { text: 'not measured: it takes a POSIX shell to time all processes of a class' };

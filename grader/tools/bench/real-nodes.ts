@@ -65,7 +65,7 @@ async function measureWrites(plugins: readonly Plugin[]): Promise<number> {
     const client = load.createClient({
       invoke: (node, method, ...args) => cluster.invoke(node, method, ...args),
       async sleep(ms) {
-        // Otherwise the client would retry dead servers forever.
+        // Stop if a server has failed, or the client would keep retrying forever.
         if (failure !== undefined) throw new Error(`Nothing was measured: ${failure}`);
         await wait(ms);
       },

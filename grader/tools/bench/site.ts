@@ -21,10 +21,13 @@ export async function benchSite(): Promise<SiteBench> {
   return { files, ms, plainMs };
 }
 
-/** The smallest download among the notes on Raft's elections, log and safety. */
+/** The baseline for the game's size: the smallest of the Raft election, log and safety notes. */
 const RAFT_NOTE = '13-raft-safety.html';
 
-/** Returns the gzipped download sizes of the whole game, and of a note with its default runs. */
+/**
+ * Returns two gzipped download sizes: the whole game, and a Raft note including the recorded runs
+ * that its figures show by default.
+ */
 export async function measureGameSize(): Promise<{ readonly game: number; readonly note: number }> {
   const site = new Map([
     ...(await buildSite({ isServed: false })),

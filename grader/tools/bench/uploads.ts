@@ -12,7 +12,10 @@ import type { UploadCost } from './uploads-child.ts';
 
 /** The limit on how much CPU time and memory may grow with ten times the input. */
 const MAX_RATIO = 12;
-/** The time limit for a rejection, relative to reading 60,000 files (a third of the budget). */
+/**
+ * The limit on the time to reject an oversized upload, relative to the time to read an upload of
+ * 60,000 files (about a third of the maximum allowed).
+ */
 const MAX_REFUSAL_RATIO = 4;
 const BASELINE = 'files in a zip';
 

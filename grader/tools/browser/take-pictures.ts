@@ -58,7 +58,7 @@ async function takeRunPictures(browser: Browser, folder: string): Promise<void> 
   }
 }
 
-/** Plays the level until n2, having restarted, votes a second time. */
+/** Plays the level until n2 restarts and votes a second time. */
 async function playForgottenVote(page: Page): Promise<void> {
   const press = (name: string, server?: string): Promise<void> =>
     (server ? page.getByRole('group', { name: server }) : page)

@@ -16,7 +16,10 @@ export type RuleIndex = {
 export type LoadRules = (lab: Lab) => Promise<RuleIndex>;
 
 const CRASH = /crash|restart/i;
-/** Rules that can be violated only after a restart, so their question may assume a crash. */
+/**
+ * Rules that can be violated only after a restart. Their `question` text may mention a crash
+ * without providing a `withoutCrash` alternative.
+ */
 const NEED_A_CRASH = ['keeps-completed-work'];
 
 /** Lists the rule IDs in an assignment's "The rules" section, following links to earlier labs. */

@@ -50,7 +50,10 @@ const listMembers = (body: string): Member[] =>
     .filter(({ signature }) => !/^(#|(protected|override|constructor)\b)/.test(signature))
     .filter(({ comment }) => !comment.startsWith('@internal'));
 
-/** The types and numbers that the signatures mention, directly or through each other. */
+/**
+ * Lists the definitions of the types and numeric constants used in the members' signatures. Also
+ * follows references from one definition to another.
+ */
 function listDefinitions(members: readonly Member[], sources: string): string[] {
   const known = [...sources.matchAll(DEFINITION)].filter(([, code = '']) =>
     /^type |= [\d_]+;$/.test(code),

@@ -5,7 +5,7 @@ import { installPackages } from '../../engine/install/install-packages.mjs';
 import { packageFolder, ROOT } from '../../engine/paths.ts';
 import type { Problem } from './problem.ts';
 
-/** Runs a package's command without a shell. If it fails, its output is the problem. */
+/** Runs a package's command without a shell. On failure, returns its output as a `Problem`. */
 function runTool(name: string, command: string, ...args: string[]): Promise<Problem[]> {
   const script = path.join(packageFolder(name), 'bin', command);
   const options = { cwd: ROOT, maxBuffer: Infinity };

@@ -13,7 +13,7 @@ import {
   type Shapes,
 } from './shapes.ts';
 
-/** For each round, maps every replica that has the write to the peer that it pushes to. */
+/** The pushes in each gossip round, as a map from sender to recipient. */
 const ROUNDS: readonly Readonly<Record<number, number>>[] = [
   { 0: 3 },
   { 0: 6, 3: 1 },

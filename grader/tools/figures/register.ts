@@ -85,7 +85,7 @@ const abdPhases: Figure = {
   ],
 };
 
-/** @param asked the index of the first of the two servers in the get's quorum */
+/** @param asked the get's quorum consists of servers `asked` and `asked + 1` */
 const drawGet = (
   y: number,
   copies: string,

@@ -9,7 +9,7 @@ export type HistoryShape = {
   /** Which writes return the key's previous value. In Lab 4, all of them do. */
   readonly answers: 'all' | 'some' | 'none';
   readonly hasUniqueValues: boolean;
-  /** An operation's typical duration, where one operation takes effect per time unit. */
+  /** An operation's typical duration. For scale, one operation takes effect per unit of time. */
   readonly duration: number;
   /** The fraction of operations with an unknown outcome. */
   readonly lost: number;

@@ -48,7 +48,8 @@ export function addWait(start: Start, wait: Wait, asyncCalls: readonly string[])
     const { call = noDelay, message = noDelay, send = noDelay } = createDelays(env, wait);
     const net: AnyEnv['net'] = {
       send: send(env.net.send),
-      // As with `env.rpc`, don't delay replies: ignoring one would violate an unrelated rule.
+      // Deliver replies without delay, as `env.rpc` does. Otherwise the program would appear to
+      // ignore a reply, which violates an unrelated rule.
       receive: (receiver) =>
         env.net.receive((one, from) => (isReply(one) ? receiver : message(receiver))(one, from)),
     };

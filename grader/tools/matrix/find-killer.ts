@@ -11,7 +11,7 @@ import type { ProbedRun } from './find-reach.ts';
 import type { Kill, Survival } from './records.ts';
 
 /**
- * How many of the first scenarios that reach a mutated line get a higher priority. They were
+ * The first few scenarios that execute a mutated line get a higher priority, because they were
  * probably written to test that line.
  */
 const FIRST_SCENARIOS = 3;
@@ -69,8 +69,8 @@ function toKill(row: GradedScenario, { seed }: ProbedRun): Kill | undefined {
 }
 
 /**
- * Returns the first run in which the mutant violates a rule. If there is none, looks for a scenario
- * that the mutant fails without a violation, unless such a scenario is already `known`.
+ * Returns the first run in which the mutant violates a rule. If there is no such run, looks for a
+ * scenario that fails for another reason, unless the caller already passed one as `known`.
  */
 export async function findKiller(
   trial: Trial,

@@ -1,4 +1,4 @@
-/** Runs the solution with probes, to see in which runs each mutant could differ from it. */
+/** Runs an instrumented copy of the solution to find which runs each mutation could affect. */
 import { studentHarness } from '#harness';
 import { runWithFaults } from '../../engine/explore/run-with-faults.ts';
 import type { Seed } from '../../engine/host/protocol.ts';

@@ -23,7 +23,7 @@ const Survival = z.object({
   seeds: z.int(),
   runs: z.int(),
   on: z.string(),
-  /** A scenario that it fails without violating a rule. */
+  /** A scenario that the mutant fails without violating a rule. */
   inconclusive: z.object({ id: z.string(), verdict: z.string() }).optional(),
 });
 export type Survival = z.infer<typeof Survival>;
@@ -61,7 +61,7 @@ export const isKill = (result: Kill | Survival | undefined): result is Kill =>
 export const isHarmless = (explanation: string | undefined): boolean =>
   explanation?.startsWith('harmless') ?? false;
 
-/** Drops kills that don't name one of the lab's scenarios and rules, so that they are rerun. */
+/** Drops any recorded kill with an unknown scenario or rule, so that the mutant is tested again. */
 export async function dropInvalidKills(lab: Lab, results: Results): Promise<Results> {
   const scenarios = new Set(scenarioIds(lab));
   const labRules = (await loadKit(lab.id)).rules.rules.map(({ id }) => id);

@@ -33,7 +33,8 @@ const CONTRACTS: Readonly<Record<string, Contract>> = {
 const findContract = (lab: Lab): Contract => CONTRACTS[lab.id] ?? { limits: [], asyncCalls: [] };
 
 /**
- * Lists the delays to try: above typical latency, just under each limit, and far above them all.
+ * Lists the delays to try: two that exceed the typical latency, one just under each of the lab's
+ * time limits, and one that far exceeds every limit.
  */
 export function listWaits(lab: Lab): Wait[] {
   const { limits, asyncCalls } = findContract(lab);
@@ -119,9 +120,9 @@ export class WaitingGrader {
   }
 
   /**
-   * Runs the scenarios that are declared to catch a mutant. The mutant escapes a scenario if it
-   * passes or gets no grade. A mutant that stalls may also lose the points without violating a
-   * rule, which doesn't count as being caught either.
+   * Runs the scenarios that are expected to catch a mutant. A scenario counts as an escape if it
+   * passes or can't be graded. Only a rule violation counts as a kill, so a mutant that loses
+   * points just by stalling isn't killed.
    */
   async runKillers({
     mutant,

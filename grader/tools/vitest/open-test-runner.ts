@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { TestRunner, type TestContext } from 'vitest';
-// Tests also call a program's functions directly, so they need the same built-ins as a node.
+// Tests may call a program's functions directly, so install the built-ins that nodes rely on.
 import '../../engine/language/built-ins.ts';
 import { readPlainFile } from '../../engine/loader/plain-file.ts';
 import { findStepOfTest } from '../../engine/open-tests/table-tests.ts';
@@ -13,7 +13,10 @@ import { LABS, type Lab } from '../../labs/index.ts';
 const findLabOf = (testFile: string): Lab | undefined =>
   LABS.find(({ folder }) => testFile.startsWith(`labs/${folder}/`));
 
-/** Searches the files of a step's part for `text`. Returns the first match as `path:line`. */
+/**
+ * Searches for `text` in the files of the lab part that contains `step`. Returns the first match as
+ * `path:line`.
+ */
 function findInPart(testFile: string, step: string, text: string): string | undefined {
   const lab = findLabOf(testFile);
   const part = lab?.parts.find(({ id }) => step.startsWith(id));
@@ -35,8 +38,8 @@ const isTodo = (error: unknown): error is TodoError =>
   error instanceof Error && error.name === 'TodoError' && 'step' in error;
 
 /**
- * The skip reason for a test that calls a missing function. A program outside `labs/` doesn't need
- * the skeleton's functions, since only scenarios grade it.
+ * The skip reason for a test that calls a missing function. Grades depend only on scenarios, so a
+ * program outside `labs/` doesn't have to define the skeleton's functions.
  */
 const OTHER_DESIGN = 'it calls a function of the skeletons, which your program does not have';
 

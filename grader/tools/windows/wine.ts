@@ -49,8 +49,8 @@ export class Wine {
   }
 
   /**
-   * Under Wine 8, Node can't connect to a registry. So we first run its npm on Linux to fill a
-   * cache, from which it later installs offline.
+   * Fills an npm cache so that packages can be installed offline, because Node can't connect to a
+   * registry under Wine 8. To do this, it runs the Windows copy of npm with Linux's Node.
    * @throws UsageError
    */
   fetchPackages(): void {

@@ -69,7 +69,7 @@ export function drawLabel(drawing: Drawing, row: MomentRow, place: number): Shap
   const { actor, words } = describeRow(run, row, labels);
   const { type = 'note' } = run.moments[row.main]?.event ?? {};
   const x = actor === '' ? layout.actors : layout.words;
-  // If another run diverges just below this row, leave room on the right for that line's label.
+  // If another run diverges just below this row, leave room on the right for the divergence label.
   const parting = run.partings.find(({ moment }) => findRowFrom(run, moment) === place + 1);
   const taken = parting ? describeParting(parting.from).length + 2 : 0;
   const room = Math.max(0, Math.floor((layout.width - x) / CHARACTER_WIDTH) - taken);

@@ -64,8 +64,8 @@ const PACKED_GAP = 40;
 
 /**
  * Moves the columns closer together to make more room for labels.
- * @param wanted how many pixels to free, if possible. The default is as many as possible in a
- * narrow diagram, and none otherwise.
+ * @param wanted how many pixels to try to free. By default, narrow diagrams are packed as tightly
+ * as possible, and wide diagrams are left unchanged.
  */
 export function packLayout(
   layout: DiagramLayout,

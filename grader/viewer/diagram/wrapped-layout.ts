@@ -42,7 +42,7 @@ export function createWrappedLayout(
 /** Label width is estimated from this many rows at the end of the run. */
 const MAX_MEASURED_ROWS = 300;
 const TWO_LINES_HEIGHT = 25;
-/** With less room for labels than this, horizontal scrolling is better than wrapping. */
+/** If labels would get fewer characters than this, scroll horizontally instead of wrapping them. */
 const MIN_READABLE_CHARS = 30;
 
 const longestTexts = new WeakMap<RunModel, number>();

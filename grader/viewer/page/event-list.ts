@@ -6,7 +6,7 @@ import { html } from './dom.ts';
 
 type LabeledRun = Omit<Drawing, 'layout'>;
 
-/** The maximum number of rows to list. In a longer run, those around the selection are listed. */
+/** The maximum number of rows to list. Longer runs list only the rows around the selection. */
 const MAX_LISTED_ROWS = 300;
 
 function describeItem(

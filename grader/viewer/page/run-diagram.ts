@@ -19,7 +19,7 @@ function createHead(node: NodeId, x: number): HTMLElement {
   return head;
 }
 
-/** The row height at each zoom level. One further level fits the whole run in the viewport. */
+/** The row height at each zoom level except `MAX_ZOOM`, which scales the whole run to fit. */
 const ROW_HEIGHTS = [22, 10, 5] as const;
 export const MAX_ZOOM = ROW_HEIGHTS.length;
 
@@ -171,7 +171,7 @@ export class RunDiagram {
     this.#rows.replaceChildren(...shapes.map(toSvg));
   }
 
-  /** Updates the highlights without redrawing the rows, which is all that most steps need. */
+  /** Updates only the highlights. Moving the selection doesn't usually require redrawing rows. */
   #highlight(): void {
     if (!this.#drawing) return;
     const { past } = this.#highlights;

@@ -73,7 +73,7 @@ export function describeRow(
   return { actor: '', words: `${nodes.join(', ')}: ${words}` };
 }
 
-/** Labels a quiet row with the number of repeated messages that it hides. */
+/** Returns the label for an idle period's row: how many repeated messages are hidden in it. */
 export function describeQuiet({ rows, moments, kinds }: RunModel, place: number): string {
   const [before, after] = [rows[place - 1], rows[place + 1]];
   if (!before || !after || isQuiet(before) || isQuiet(after)) return '';

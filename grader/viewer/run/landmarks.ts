@@ -11,7 +11,7 @@ const isLandmark = (event: TraceEvent): boolean =>
 
 /**
  * Finds the rows that help readers navigate a long run: faults, restarts, notes, failures, and the
- * first row of each color (in Raft, of each term).
+ * first appearance of each color. In Raft, for example, a new color means a new term.
  */
 export function findLandmarks({ moments, colours }: RunHistory, rows: readonly Row[]): number[] {
   const shownColours = new Set<number | undefined>([undefined]);

@@ -3,7 +3,7 @@ import type { TimelineEvent } from '../../../labs/harness/timeline/history.ts';
 import type { LabView } from '../lab-view.ts';
 import { NONE, type EventLinks } from './event-links.ts';
 
-/** The kind given to routine messages and replies that are identical to the previous ones. */
+/** The message kind for routine traffic, such as a heartbeat or reply identical to the last one. */
 export const REPEATED = 'repeated messages';
 
 const readFields = (message: Plain): Fields => (isFields(message) ? message : {});

@@ -40,7 +40,10 @@ function outlineEvent(event: TraceEvent): string {
 /** Printed output doesn't affect a run, so it is ignored. */
 const isCompared = ({ type }: TraceEvent): boolean => type !== 'say';
 
-/** Returns the index in each run where they first diverge, or undefined if they never do. */
+/**
+ * Finds the first event at which two runs differ, and returns its index in each run. Returns
+ * undefined if the runs match.
+ */
 export function findParting(
   one: readonly TraceEvent[],
   other: readonly TraceEvent[],

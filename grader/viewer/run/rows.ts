@@ -31,7 +31,10 @@ class RowBuilder {
   readonly rows: Row[] = [];
   readonly rowOf: Int32Array;
   readonly #moments: readonly TimelineEvent[];
-  /** Each node's latest row in this instant, and its row for dropped or held messages. */
+  /**
+   * Each node's latest row at the current timestamp. `#stopped` tracks the separate rows for
+   * dropped or held messages.
+   */
   readonly #current = new Map<NodeId, MomentRow>();
   readonly #stopped = new Map<NodeId, MomentRow>();
   #at: Millis = 0;
@@ -92,8 +95,8 @@ class RowBuilder {
 const isFirstLife = (event: TraceEvent): boolean => event.type === 'start' && event.life === 1;
 
 /**
- * Returns the events that get a symbol: usually just the main one, but if several nodes first start
- * together, each of their start events.
+ * Returns the events in a row that are drawn with a symbol. This is usually just the main event.
+ * When several nodes start together for the first time, each start event gets a symbol.
  */
 export function findMarks(
   moments: readonly TimelineEvent[],

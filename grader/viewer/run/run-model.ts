@@ -53,8 +53,8 @@ function createSelection(
   const proves = new Set(proof.map(({ moment }) => moment));
   return (i) => {
     const event = moments[i]?.event;
-    // Skip releases, since the delivery shows that a held message was released. Also skip drops at
-    // nodes that aren't in this run.
+    // Skip `release` events, since the delivery already shows that a held message was released.
+    // Also skip dropped messages whose recipient isn't in this run.
     if (!event || event.type === 'release' || !isDescribed(event)) return false;
     if (event.type === 'drop' && !nodes.includes(event.to)) return false;
     if (event.type === 'violation' || proves.has(i)) return true;

@@ -187,9 +187,9 @@ export class ViewerState {
   }
 
   /**
-   * Selects the blamed node's last event in the proof, preferring one with recorded code. There may
-   * be none, since a proof can also cite things that didn't happen. In that case, selects the last
-   * row, where the violation and the waiting tasks are shown.
+   * Selects the blamed node's last event in the proof, preferring events with recorded code. If
+   * there is no such event (a proof can also cite things that didn't happen), selects the last row,
+   * which shows the violation and the waiting tasks.
    */
   moveToEvidence(): void {
     const { proof, moments, rowOf } = this.#run;

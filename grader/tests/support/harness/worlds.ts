@@ -61,7 +61,7 @@ export class TestRun {
     return end;
   }
 
-  /** Like `story`, but accepts any ending. */
+  /** Like `story`, but returns how the run ended instead of failing the test if it ends early. */
   async runToEnd(tell: (world: World) => Promise<unknown>): Promise<RunEnd> {
     this.end = await this.world.run(async () => void (await tell(this.world)));
     return this.end;

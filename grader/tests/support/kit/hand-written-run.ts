@@ -130,7 +130,7 @@ export class HandWrittenRun {
     return delivery;
   }
 
-  /** Begins a save and makes it durable, one millisecond later. */
+  /** Emits a `save` event, followed by its `durable` event 1 ms later. */
   save(node: NodeId, cells: { readonly [cell: string]: Plain }): this {
     const event = { node, life: this.life(node), save: 0, cells };
     this.emit({ type: 'save', ...event, bytes: 0 });

@@ -1,4 +1,4 @@
-/** A store whose calls retry a takeover without backoff, so leaders duel forever. */
+/** A store that livelocks: its servers keep competing for leadership without backing off. */
 import { MultiPaxos } from '../../../../solutions/lab7-project/replicated-store.ts';
 import type { Command } from '../../../../solutions/lab7-project/state-machine.ts';
 import { startWith } from '../../../labs/lab7-project/mutants/shared/start-with.ts';

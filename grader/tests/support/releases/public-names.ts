@@ -1,7 +1,7 @@
 /**
- * Lists the names that user code can reach, according to the compiler. Each line has a path and its
- * members: `#kit/lab1 BankStory nemesis: drop hold …`. In a path, `(0)` is the first argument, `()`
- * is the result, and `[]` is the element of an array, map or promise.
+ * Uses the compiler to list the names available to user code. Each line has a path and its members:
+ * `#kit/lab1 BankStory nemesis: drop hold …`. In a path, `(0)` is the first argument, `()` is the
+ * result, and `[]` is the element of an array, map or promise.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -23,7 +23,10 @@ const MACHINERY = [
   / kit rules \w+$/,
 ];
 
-/** In Lab 7's solution, only the functions that the given entry file also exports are public. */
+/**
+ * Matches Lab 7's internals. A function in its solution is public only if the provided entry file
+ * also exports that function.
+ */
 const INSIDE_LAB7 = [
   /^solutions\/lab7-project\/\S+ (?!(start|createRegister|createConsensus|createStore)$)\w+$/,
   /^grader\/labs\/lab7-project\/mutants\//,
@@ -41,7 +44,7 @@ const readImports = (root: string): Readonly<Record<string, string>> =>
   (JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8')) as { imports: object })
     .imports as Record<string, string>;
 
-/** The `#` imports, and the files that docs/public.md names. */
+/** Lists the public modules: the `#` import aliases and the files listed in docs/public.md. */
 function listPublicModules(root: string): string[] {
   const { '#course/*': hasSuites, ...imports } = readImports(root);
   const files = fs.readdirSync(path.join(root, 'solutions')).flatMap((lab) => {
@@ -131,7 +134,7 @@ export const listPublicNames = (root: string): string[] =>
     return lines.toSorted();
   });
 
-/** For each list, returns the names that this course lacks, with their paths. */
+/** For each list of public names, returns the paths of any names missing from the course. */
 export const findMissingNames = (root: string, lists: readonly (readonly string[])[]): string[][] =>
   withProject(root, (project) => {
     const known = new Map<string, Members>();

@@ -1,4 +1,4 @@
-/** Lists the names that users type, link to or see in reports, such as `flag grade --json`. */
+/** Lists user-facing names from commands, links and reports, such as `flag grade --json`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { parsePages } from '../../../tools/check/links.ts';

@@ -11,8 +11,8 @@ async function replaceCode(tab: Page, text: string): Promise<void> {
 }
 
 /**
- * The student passes step A1, keeps a file of their own, and deletes another.
- * @param root a clone in which Lab 1 is solved, and whose site is in `site/`
+ * Simulates a student who passes step A1, creates two files, and then deletes one of them.
+ * @param root a clone with Lab 1 solved and the site built in `site/`
  * @returns all of `localStorage`, as JSON
  */
 export async function recordEditor(root: string): Promise<string> {

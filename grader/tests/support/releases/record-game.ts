@@ -3,7 +3,10 @@ import { pathToFileURL } from 'node:url';
 import { launchChromium } from '../../../tools/browser/chromium.ts';
 import type { RecordedGame } from './recording.ts';
 
-/** Wins the first level on the site in `root/site`, and makes a link to each level's solution. */
+/**
+ * Plays and wins the game's first level on the site built in `root/site`. Also creates a link to
+ * each level's solution.
+ */
 export async function recordGame(root: string): Promise<RecordedGame> {
   const toUrl = (file: string): string => pathToFileURL(path.join(root, file)).href;
   const browser = await launchChromium();

@@ -16,7 +16,7 @@ export const listReleases = (): string[] => [...RELEASES];
 
 const listEarlier = (release: string): string[] => RELEASES.slice(0, RELEASES.indexOf(release));
 
-/** The releases that had a command. */
+/** Lists the releases in which `command` was available. */
 export const listReleasesWith = (command: string): string[] =>
   RELEASES.filter((release) => readList(release, 'words').includes(`command ${command}`));
 
@@ -41,17 +41,17 @@ export type RecordedCommand = {
   readonly fields?: readonly string[];
 };
 
-/** Stored in the release's archive, alongside the user files. */
+/** The recorded commands and their results, stored in the release's archive with the user files. */
 export const COMMANDS_FILE = 'released/commands.json';
 
-/** The student whose files are recorded has one bug: half of the servers count as a majority. */
+/** The bug planted in the recorded student code: it treats half of the servers as a majority. */
 export const MISTAKE = {
   file: 'labs/lab3-raft/votes.ts',
   correct: 'count > servers / 2',
   wrong: 'count >= servers / 2',
 } as const;
 
-/** A bug that the default seeds miss and the second look finds. */
+/** A rare bug. It passes the default seeds, but fails when the second look tries more seeds. */
 export const RARE_MISTAKE = {
   file: 'labs/lab1-rpc/client.ts',
   correct: 'return new RpcClient(env);',
@@ -71,26 +71,32 @@ export const LIKE_NODE = [
 export const SALTED_CLASS =
   'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/salted.csv';
 
-/** A class whose decisions define a team and exclude a folder. */
+/** A `class` command for which the instructor has defined a team and excluded a folder. */
 export const CLASS_WITH_DECISIONS =
   'class released/submissions lab1b --only 1b-ghost --seeds 1 --roster released/roster.csv ' +
   '--out released/teams.csv';
 
-/** Two runs into one table: a download, and then the work of a student with an extension. */
+/**
+ * Two `class` commands that write to the same CSV file. The first grades the main batch of
+ * submissions, and the second adds a student who had an extension.
+ */
 export const TERM = ['submissions', 'late'].map(
   (folder) =>
     `class released/${folder} lab1b --only 1b-ghost --seeds 1 --roster released/term-roster.csv ` +
     '--out released/term.csv --due 2026-03-04T23:59 --late 10%/day',
 );
 
-/** A class graded with a suite, into a gradebook's column and into a column of its own. */
+/**
+ * Two `class` commands that use a custom suite. The first writes the grades to an existing
+ * gradebook column, and the second creates a new column.
+ */
 export const SUITE_TERMS = ['gradebook-out.csv --column Points', 'suite.csv'].map(
   (out) =>
     'class released/submissions lab1a --seeds 1 --roster released/gradebook.csv ' +
     `--out released/${out} --suites released/scenarios-lab1`,
 );
 
-/** A job with a suite, as the queue's database stores it. */
+/** A queue job that uses a custom suite, in the format stored in the queue's database. */
 export const QUEUE_JOB_FILE = 'released/queue-job.json';
 
 /** The suites from the custom rules guide. The first passes, and the second finds a bug. */
@@ -102,11 +108,11 @@ export const OWN_RULES = [
 /** The browser's storage, as JSON. */
 export const EDITOR_FILE = 'released/editor.json';
 
-/** The link to a won game for each level, and the browser's storage after a win. */
+/** Contains a link to each level's solution, and the browser's storage after winning a level. */
 export const GAME_FILE = 'released/game.json';
 export type RecordedGame = { readonly links: string[]; readonly storage: Record<string, string> };
 
-/** Folders that `init` has written, and in which a student has worked. Each has its own archive. */
+/** The `init` flags for each kind of student workspace to record. Each gets its own archive. */
 export const WORKSPACES = {
   workspace: '',
   handout: ' --labs lab1,lab3 --suites released/suite-lab1 --no-solutions',
@@ -157,7 +163,7 @@ export type Printed = { code: number | null; stdout: string; stderr: string };
 
 /**
  * Runs `npm run LINE` in a clone or a workspace.
- * @param isEnough when to press q, for a command that runs until the user quits
+ * @param isEnough for interactive commands: sends `q` to quit as soon as this returns true
  */
 export function typeCommand(
   folder: string,

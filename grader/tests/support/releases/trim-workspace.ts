@@ -1,4 +1,7 @@
-/** Trims a workspace to the code that its `update` needs and the work that an update could lose. */
+/**
+ * Reduces the size of a recorded workspace. Keeps only the code needed to run `update`, and the
+ * student's work, which an update must preserve.
+ */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -10,9 +13,12 @@ import { writeArchive } from '../../../cli/workspace/pack-course.ts';
 import { COURSE_ARCHIVE } from '../../../cli/workspace/record.ts';
 import { POLYFILLS } from '../../../cli/workspace/trim-polyfills.ts';
 
-/** Omitted files, which an update treats as deleted by the student. Lab 1 keeps all its code. */
+/** Files to omit. `update` will assume that the student deleted them. No Lab 1 code is omitted. */
 const LEFT_OUT = /^notes\/|^labs\/lab.*\.md$|^labs\/lab[^1].*(\.test\.ts|\/plays\/.*)$/;
-/** Files needed before a command is bundled, and the suites, which an update carries over. */
+/**
+ * Files to keep: the startup files that are loaded before a command is bundled, and the custom
+ * suites, which `update` must preserve.
+ */
 const KEPT = /^(suites\/.*|grader\/.*\.mjs|package\.json|tsconfig\.json)$/;
 
 const onlyUpdate: Plugin = {

@@ -11,7 +11,7 @@ const list = (...at: string[]): string[] => fs.readdirSync(path.join(...at)).toS
 /** File contents by path within the clone. */
 export type UserFiles = Map<string, string>;
 
-/** Adds the solution as a student's files, which import given files from their own folder. */
+/** Copies the solution into `labs/` as if a student had written it, adjusting its imports. */
 function addProgram(files: UserFiles, root: string, lab: string): void {
   for (const name of list(root, 'solutions', lab).filter((one) => /^(?!index).*\.ts$/.test(one))) {
     const text = read(root, 'solutions', lab, name).replaceAll(`../../labs/${lab}/`, './');
@@ -19,7 +19,7 @@ function addProgram(files: UserFiles, root: string, lab: string): void {
   }
 }
 
-/** Adds copies of the open tests, and the plays as if the student had edited them. */
+/** Adds copies of the open tests. Also adds the plays, as if the student had edited them. */
 function addTestsAndPlays(files: UserFiles, root: string, lab: string): void {
   for (const name of list(root, 'labs', lab).filter((one) => one.endsWith('.test.ts'))) {
     const text = read(root, 'labs', lab, name);
@@ -32,7 +32,10 @@ function addTestsAndPlays(files: UserFiles, root: string, lab: string): void {
 
 const SCENARIO_COUNT = 5;
 
-/** Adds a sample of the lab's stories as a suite, so they run without being in its manifest. */
+/**
+ * Copies a sample of the lab's story scenarios into a custom suite, so that they can run without
+ * being listed in the lab's manifest.
+ */
 function addScenarios(files: UserFiles, root: string, lab: string): void {
   const folders = [`grader/labs/${lab}/scenarios`, `grader/suites/${lab}`];
   const folder = folders.find((one) => fs.existsSync(path.join(root, one))) ?? '';

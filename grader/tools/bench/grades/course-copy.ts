@@ -69,7 +69,8 @@ export class CourseCopy {
   /**
    * Runs the `grade` command with one host and no CI variables, and measures its CPU time.
    * @param until interrupts the command as soon as its output matches
-   * @param saves for `--watch`: files to edit first, one each time `until` matches
+   * @param saves files to edit under `--watch`. Each match of `until` edits the next file, and the
+   * command is interrupted only when no files are left.
    */
   grade(args: readonly string[], until?: RegExp, saves: string[] = []): Promise<TimedGrade> {
     const command = [process.execPath, 'grader/start.mjs', 'grade', ...args, '--jobs', '1'];

@@ -2,7 +2,7 @@
 import { findLab } from '../../../labs/run-scenario.ts';
 import { CourseCopy } from './course-copy.ts';
 
-/** A grading command, and the output that confirms that we measured the intended case. */
+/** A grading command to time. Its output must match `prints`, to confirm it's the right case. */
 type MeasuredGrade = {
   readonly args: readonly string[];
   readonly prints: RegExp;
@@ -40,7 +40,7 @@ const OWN_RAFT = 'solutions/lab3-raft/own.ts';
 const LATE_VOTE = 'grader/labs/lab3-raft/mutants/re-10-vote-of-an-old-election.ts';
 const FROZEN_READ = 'grader/labs/lab5-sharding/mutants/b3-frozen-shard-is-read.ts';
 
-/** Compares the time until a failure is explained with the time to grade the same program. */
+/** Measures how soon a failure is explained, relative to the time for the whole grading run. */
 function timeExplanation(lab: string, entry: string): Omit<GradeCase, 'title'> {
   const args = [lab, '--entry', entry];
   return {
@@ -181,7 +181,7 @@ export async function* measureGradeRatios(names: readonly string[]): AsyncGenera
     // Warm the bundle cache. Students pay for bundling once per course update, not on every run.
     for (const { args } of new Set(cases.map(({ against }) => against)))
       await course.grade([`lab${/\d/.exec(args.join())?.[0]}a1`, '--solution', '--seed', '1']);
-    // Repeated cases go first, because they need the baseline's cached results.
+    // Run the `isRepeated` cases first, because they need the baseline's cached results.
     const repeatedFirst = cases.toSorted((a, b) => Number(!a.isRepeated) - Number(!b.isRepeated));
     for (const { title, grade, against, isRepeated, limit } of repeatedFirst) {
       course.forgetGrades();
