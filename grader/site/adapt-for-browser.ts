@@ -28,7 +28,10 @@ const isCommandBlock = ({ type, info, content }: Token): boolean =>
 export const listCommands = (token: Token): string[] =>
   isCommandBlock(token) ? (token.content.match(/^npm run( \S+)+/gm) ?? []) : [];
 
-/** Returns the play (demo) that a command runs, unless it has flags that figures don't support. */
+/**
+ * Returns the name of the play (demo) that a command runs. Returns undefined for any other command,
+ * or if it uses flags that the site's figures don't support.
+ */
 export function findPlay(command: string): string | undefined {
   const [, run] = /^npm run play (lab\d(?: -- --story \S+)?)$/.exec(command) ?? [];
   return run && namePlay(run);

@@ -1,4 +1,7 @@
-/** Plots two of a scenario's costs, comparing the student with the reference and the limits. */
+/**
+ * Plots two of a scenario's costs for the student's code, along with the reference solution's costs
+ * and the limits.
+ */
 import { readCostRecord } from '../engine/saved/cost-record.ts';
 import { readSuite } from '../engine/suites/suite.ts';
 import { formatCostTitle, formatCostValue, type Cost, type Measurements } from '../kit/costs.ts';

@@ -1,4 +1,7 @@
-/** Helpers for editing Markdown tokens. They make copies, since a page is rendered repeatedly. */
+/**
+ * Helpers for editing Markdown tokens. The original tokens are never modified, because the same
+ * page may be rendered more than once.
+ */
 import type { Html } from './html.ts';
 import type { Token } from './markdown.ts';
 

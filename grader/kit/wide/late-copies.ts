@@ -20,8 +20,8 @@ export type LateCopies = {
 };
 
 /**
- * Copies a random sample of each message type, and delivers each copy after a random delay or when
- * the scenario ends all faults. Create `run` with `followRun(story)`.
+ * Duplicates a random sample of the messages of each type. Each copy is delivered after a random
+ * delay, or when the scenario ends all faults. To create `run`, call `followRun(story)`.
  */
 export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}): LateCopies {
   const { dice: random, story } = run;

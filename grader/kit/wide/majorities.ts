@@ -16,7 +16,7 @@ export function limitToGroup({ nemesis }: Story, members: readonly NodeId[]): Gr
   return group;
 }
 
-/** The longest that a group stays connected if it exchanges no messages. */
+/** How long an idle group stays connected before a new group is picked. */
 const MAX_IDLE_TIME: Millis = 150;
 
 /**

@@ -43,7 +43,10 @@ export type MomentOptions = {
 };
 
 const ALL_TRIGGER_TYPES: readonly TriggerType[] = ['send', 'deliver', 'save', 'durable'];
-/** Kinds beyond this many count as `other`, in case payloads are mistaken for message types. */
+/**
+ * The maximum number of event kinds to track. Any further kinds are grouped as `other`. Without a
+ * limit, payload data that looks like a message type could make every message its own kind.
+ */
 const MAX_KINDS = 200;
 
 const observerCounts = new WeakMap<Story, number>();
@@ -55,7 +58,7 @@ const observerCounts = new WeakMap<Story, number>();
  */
 export class RunFollower {
   readonly story: Story;
-  /** A separate random number generator, so that its use doesn't affect the scenario's own. */
+  /** A separate generator, so that picking faults doesn't change the scenario's random choices. */
   readonly dice: Dice;
   readonly #until: Millis;
   #isStopped = false;

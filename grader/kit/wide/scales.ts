@@ -17,6 +17,9 @@ export function drawCount(dice: Dice, min = 1, max = 130): number {
   return dice.integer(low, high);
 }
 
-/** Returns a seed's 1-based index (3 for `…/3`), to limit a costly workload to a few seeds. */
+/**
+ * Returns a seed's 1-based index, such as 3 for `…/3`. Scenarios use it to run an expensive
+ * workload on only a few seeds.
+ */
 export const seedNumber = ({ seed }: { readonly seed: string }): number =>
   Number(/\/(\d+)(\/|$)/.exec(seed)?.[1] ?? 1);

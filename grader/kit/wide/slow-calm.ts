@@ -2,8 +2,8 @@ import type { LinkDials } from '#harness';
 import type { Story } from '../story.ts';
 
 /**
- * Begins a calm (fault-free) period on a slow network, so that a scenario can test progress there.
- * `link` holds the latency and loss settings for every link, and must be within the lab's limits.
+ * Ends all faults but keeps the network slow, to test that the program still makes progress. `link`
+ * sets the latency and loss of every link, and must be within the lab's limits.
  */
 export function beginSlowCalm({ nemesis: faults, world }: Story, link: LinkDials): void {
   faults.endAllFaults();

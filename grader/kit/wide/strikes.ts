@@ -14,7 +14,7 @@ import { drawDuration } from './scales.ts';
 export type Harm = 'crash' | 'pause' | 'silence' | 'mute' | 'deaf' | 'death';
 
 type TargetOptions = {
-  /** The nodes that may get a fault. */
+  /** The nodes that faults may be injected into. */
   readonly victims: readonly NodeId[];
   /** The range of fault durations. Defaults to between 1 ms and 2 s. */
   readonly lasting?: readonly [Millis, Millis];
@@ -116,8 +116,8 @@ export function strikeEachTime(
 }
 
 /**
- * Restarts a victim once in N messages and saves on average, where N is `every`. Counting events
- * rather than time concentrates the restarts in the busy parts of the run.
+ * Restarts victims at random. With `every: 100`, about one in 100 messages and saves triggers a
+ * restart. Counting events rather than time puts most restarts in the busy parts of the run.
  */
 export function restartAtAnyMoment(
   run: RunFollower,

@@ -20,7 +20,7 @@ export type EditorLab = Pick<Lab, 'id' | 'folder' | 'title' | 'parts'> & {
   readonly given: Files;
   /** The IDs of the labs that this one depends on. */
   readonly lower: readonly string[];
-  /** Known bugs, for the hint about similar failures. Set only for the open lab. */
+  /** Known bugs, which a hint lists if they cause a similar failure. Set only for the open lab. */
   readonly mistakes?: readonly KnownMistake[];
 };
 

@@ -94,7 +94,7 @@ async function buildStyle(): Promise<string> {
   return (await transform(style, { loader: 'css', minify: true, target: 'chrome123' })).code;
 }
 
-/** Polyfills for older browsers. Only students' programs may need them. */
+/** Imports polyfills for older browsers. They're needed only when running a student's code. */
 const IMPORT_BUILT_INS = `import './grader/engine/language/built-ins.ts';`;
 
 /** Builds each lab's engine script, keyed by lab ID. */

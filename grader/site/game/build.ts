@@ -43,7 +43,7 @@ export async function listRules(levels: readonly Level[]): Promise<Programs['rul
     const lab = findLabOf(system);
     const checked = (systems as Programs['systems'])[system].monitor.rules;
     const all = lab ? safetyRules((await loadLabKit(lab)).rules) : [];
-    // Skip the rules from part E on. They cover challenges that these programs don't implement.
+    // Skip the rules for part E and later, since these programs don't implement the challenges.
     listed[system] = all
       .filter(({ id, from }) => from < 'E' && checked.includes(id))
       .map(({ id, sentence, from }) => ({ id, sentence, from }) as Rule);
@@ -79,7 +79,7 @@ export async function buildGame(): Promise<Readonly<Record<string, string>>> {
   const levels = listLevels();
   const entries = {
     all: await writeEntry(levels, 'systems'),
-    // The front page shows only the first level, which needs a bundle about half the size.
+    // The front page shows only the first level, so it gets its own bundle of about half the size.
     first: await writeEntry(levels.slice(0, 1), 'bank'),
   };
   const { all = '', first = '' } = await bundleEntries(entries, options);

@@ -28,8 +28,8 @@ export type Step = {
   /** A general hint. It can be shown in any game state, so it mustn't name a button or server. */
   readonly tip: string;
   /**
-   * Marks a tutorial step, whose advice is always shown. Lists key prefixes of the buttons that
-   * make progress, best first.
+   * Set only on tutorial steps, where advice is always shown. Lists the buttons to recommend, best
+   * first. Each button is identified by a prefix of its key.
    */
   readonly cue?: string;
   /** The kinds of event that complete the step. Unset for the last step, which is the win. */

@@ -16,8 +16,8 @@ import { writeTypesScript } from './types-script.ts';
 export const EDITOR = 'grader/site/editor';
 
 /**
- * Resolves the editor's dependencies from `folder`. They may be installed outside the course, and
- * the course itself uses a different version of TypeScript.
+ * An esbuild plugin that resolves the editor's dependencies from `folder`. Normal resolution would
+ * miss packages installed outside the course, and would find the wrong version of TypeScript.
  */
 const usePackages = (folder: string): Plugin => ({
   name: 'packages of the editor',

@@ -9,7 +9,10 @@ import { findHeadingToken, type Token } from '../../markdown.ts';
 import { findRecordedRun, namePlay } from '../../play-urls.ts';
 import { renderMarkdown } from '../../render-markdown.ts';
 
-/** Steps that share a note section. `further` maps their other reading links to titles. */
+/**
+ * A group of steps that link to the same section of the notes. `further` holds the steps' other
+ * reading links, as a map from URL to title.
+ */
 type StepGroup = { readonly steps: string[]; readonly further: Map<string, string> };
 
 /** Groups steps by the URL of their note section, which is the first link in a step's hints. */

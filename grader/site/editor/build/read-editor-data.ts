@@ -82,7 +82,10 @@ export async function readEditorData(
   };
 }
 
-/** Generates one lab's data script. To save space, unrelated labs' given files are left empty. */
+/**
+ * Generates the data script for one lab's editor. To save space, it includes the contents of the
+ * provided files only for that lab and its dependencies.
+ */
 export function writeDataScript(data: EditorData, { id, lower }: EditorLab): string {
   const labs = data.labs.map(({ mistakes, ...lab }) => {
     if (lab.id === id) return { ...lab, mistakes };

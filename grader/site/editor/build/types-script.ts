@@ -10,7 +10,7 @@ import { readSource } from '../../course.ts';
 type Config = { readonly compilerOptions: { readonly lib: readonly string[] } };
 type Entry = readonly [path: string, text: string];
 
-/** Reads the requested `lib.*.d.ts` files, and those that they reference transitively. */
+/** Reads the requested `lib.*.d.ts` files, following their references recursively. */
 function readLibraries(wanted: readonly string[], packages: string): Entry[] {
   const names = new Set(wanted);
   const libraries: Entry[] = [];
@@ -39,7 +39,10 @@ function readHarness(): Entry[] {
   return [...files.map((file): Entry => [file, readSource(file)]), ...asserts];
 }
 
-/** Reads dependencies that a handout omits, since the remaining labs still need their types. */
+/**
+ * Reads the files of labs that were left out of a handout. The type checker needs them when one of
+ * the remaining labs imports them.
+ */
 function readLowerLabs(labs: readonly Lab[]): Entry[] {
   return labs.flatMap((lab) => {
     const { files, written } = listLabFiles(lab);

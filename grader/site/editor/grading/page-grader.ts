@@ -96,7 +96,8 @@ class WorkerGrader implements PageGrader {
         worker.onmessage = ({ data }: MessageEvent<FromGrader>) => {
           if (data.type === 'result') {
             resolve(data.result);
-            // Stopped before any results: the bundler may be stuck, so discard this worker.
+            // If grading was stopped before any scenario finished, the bundler may be stuck, so
+            // discard this worker.
             if (data.result.grade.stopped && data.result.grade.rows.length === 0)
               this.#endWorker('');
             return;

@@ -115,7 +115,8 @@ export class Editor {
   }
 
   #remember(name: string, value: string): void {
-    // Skip this if storage is failing, since a small write could succeed and clear the warning.
+    // Don't write while storage is failing. This small write might succeed, which would wrongly
+    // clear the storage warning.
     if (!this.#storage.problem) this.#storage.set(`view:${this.#place.lab.id} ${name}`, value);
   }
 

@@ -41,13 +41,13 @@ export const createSignatureTip = (
     if (!isOpening && !(state.field(TIP) && (docChanged || selectionSet))) return;
     const show = (signature: Signature | undefined): void => {
       const isHere = view.state.doc === state.doc && view.state.selection.main.head === head;
-      // The user may have typed more during the query. If `(` or `,` triggered the query, show the
-      // tooltip anyway.
+      // Discard the result if the text or cursor changed during the query, unless the query was
+      // triggered by typing `(` or `,`.
       const at = Math.min(head, view.state.doc.length);
       if (isHere || (isOpening && view.hasFocus))
         view.dispatch({ effects: SET_TIP.of(signature ? createTip(at, signature) : null) });
     };
-    // Defer the query until a later update listener has saved the file.
+    // Defer the query, because the listener that saves the file runs after this listener.
     queueMicrotask(() => void ask(head).then(show));
   }),
 ];

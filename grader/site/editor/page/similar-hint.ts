@@ -7,7 +7,10 @@ import { html } from './elements.ts';
 const renderMistake = (mistake: string): HTMLElement =>
   html('li', {}, ...mistake.split('`').map((text, i) => (i % 2 ? html('code', {}, text) : text)));
 
-/** Creates a collapsed hint listing known bugs with similar failures, if any may be revealed. */
+/**
+ * Creates a collapsed hint that lists known bugs that cause similar failures. Returns undefined if
+ * there are none that the student is allowed to see yet.
+ */
 export function createSimilarHint(
   { grade, failed: [first], history }: PageResult,
   lab: EditorLab,

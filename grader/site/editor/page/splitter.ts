@@ -13,7 +13,7 @@ function moveSplitter(line: HTMLElement, wanted: number): void {
   line.parentElement?.style.setProperty(`--${line.id}`, `${share}%`);
 }
 
-/** The code pane's height in percent with a long report, and with a short one. */
+/** The range of the code pane's height, in percent. The pane shrinks as the report gets longer. */
 const [MIN_CODE, MAX_CODE] = [54, 72];
 
 /** Resizes the pane below a splitter to fit its content, unless the user has moved the splitter. */

@@ -59,7 +59,8 @@ function findFolders(all: readonly PackedFile[], labs: readonly EditorLab[]): Fo
   return [...names].flatMap(([path, inside]) => {
     const pieces = path.toLowerCase().split('/');
     const named = labs.find(({ folder }) => folder === pieces.at(-2));
-    // Don't guess the lab for files inside a lab's folder, even if this site doesn't have that lab.
+    // Files inside one lab's folder must not be assigned to a different lab based on their names.
+    // This also applies to the folders of labs that this site omits.
     const isOther = pieces.some((one, i) => pieces[i - 1] === 'labs' && /^lab\d-/.test(one));
     const isInLab = isOther || labs.some(({ folder }) => pieces.includes(folder));
     const lab = guessLab(inside, named ? [named] : isInLab ? [] : labs);
@@ -124,7 +125,10 @@ const isUntouched = ({ lab, files }: Program): boolean =>
     ([path, text]) => lab.skeletons[path] === text || isReleased(lab, text),
   );
 
-/** Ranks folders like the `class` command: the lab's standard name first, then the shallowest. */
+/**
+ * Ranks candidate folders the same way as the `class` command. Folders with the lab's standard name
+ * come first, and ties go to the least deeply nested folder.
+ */
 const rankFolder = ({ isNamed, path }: Folder): number =>
   (isNamed ? 0 : 100) + path.split('/').filter((name) => name !== 'labs').length;
 

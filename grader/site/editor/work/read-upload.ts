@@ -51,7 +51,8 @@ async function listEntries(zip: Blob): Promise<FileEntry[]> {
 }
 
 /**
- * @param opened counts an upload's zip files to bound the recursion, as a zip can contain itself
+ * @param opened the number of zip files opened so far in this upload. It limits the recursion,
+ * since a zip file can contain itself
  */
 async function listZip(zip: Blob, top: string, opened: { count: number }): Promise<PackedFile[]> {
   if (++opened.count > MAX_ARCHIVES) throw new OpenError(`Found over ${MAX_ARCHIVES} zip files.`);

@@ -14,7 +14,7 @@ export type StorageProblem = 'full' | 'forbidden';
  */
 export const KEY_PREFIX = 'partial-failure:';
 
-/** A test value. Storage is considered full if it can't hold even a small file. */
+/** A test value the size of a small file. If it can't be written, storage is considered full. */
 const PROBE = 'x'.repeat(4000);
 
 /** Wraps `localStorage`. Failed writes are kept in memory and retried later. */
@@ -59,7 +59,7 @@ export class SafeStorage {
     this.flush();
   }
 
-  /** Removes a key ahead of any pending writes, since they may need the space. */
+  /** Removes a key immediately, then retries the pending writes, which may now fit. */
   free(key: string): void {
     this.#unsaved.delete(key);
     this.#try((storage) => storage.removeItem(KEY_PREFIX + key));

@@ -25,14 +25,15 @@ export const folderOf = ({ folder }: Pick<EditorLab, 'folder'>): string => `labs
 
 /** The number of backups to keep for large deletions. */
 const MAX_DELETION_BACKUPS = 20;
-/** A deletion is large if the removed lines total this many characters, or half of the file. */
+/** A deletion is large if it removes at least this many characters, or half of the file. */
 const MIN_DELETED_CHARS = 300;
 
 function isLargeDeletion(was: string, is: string): boolean {
   const listLines = (text: string): string[] => text.split('\n').map((line) => line.trim());
   const left = new Set(listLines(is));
   const gone = listLines(was).filter((line) => line !== '' && !left.has(line));
-  // Editing a line also makes it look removed, so for a single line compare the file's length.
+  // An edited line also appears in `gone`. So unless several lines are gone, check how much shorter
+  // the file became instead.
   if (gone.length < 2) return was.length - is.length >= MIN_DELETED_CHARS;
   return gone.join('').length >= Math.min(MIN_DELETED_CHARS, listLines(was).join('').length / 2);
 }
@@ -121,7 +122,10 @@ export class Work {
     this.write(path, text);
   }
 
-  /** Replaces a lab's files and removes other added files, backing up any edits first. */
+  /**
+   * Replaces a lab's files with `files`. Any file that the student added is deleted unless it's in
+   * `files`. Edits are backed up first.
+   */
   replaceLab(lab: EditorLab, files: Files): void {
     for (const path of Object.keys(this.readLab(lab)))
       if (!Object.hasOwn(files, path) && !Object.hasOwn(lab.skeletons, path)) this.remove(path);

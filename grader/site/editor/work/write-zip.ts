@@ -3,8 +3,9 @@ import type { EditorLab } from '../editor-data.ts';
 import { folderOf, type Work } from './work.ts';
 
 /**
- * Zips the student's files for this lab and every other started lab, using repository paths. Given
- * files are omitted, because unpacking old copies over a newer course would break it.
+ * Zips the student's files for this lab and any other lab they have started, under their repository
+ * paths. The provided files are left out, so that unzipping into a newer version of the course
+ * doesn't overwrite them with old copies.
  */
 export function writeZip(work: Work, labs: readonly EditorLab[], current: EditorLab): Uint8Array {
   const edited = work.listEdited();

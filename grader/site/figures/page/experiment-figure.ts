@@ -51,7 +51,7 @@ export class ExperimentFigure {
     this.#result.replaceChildren(...(curves ? [chart] : []), createTable(rows));
     if (curves) (await loadChart())(chart, findCurves(rows, curves));
     this.#question.conclude({ isChanged: false });
-    // The answer applies only to the default value.
+    // The answer assumes the parameter's default value, so hide the question for other values.
     this.#question.element.hidden = this.#value !== this.#experiment.dial?.value;
     this.#offerDial();
   }

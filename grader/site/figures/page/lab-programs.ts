@@ -3,7 +3,10 @@ import { createAmbientGlobals } from '../../../engine/loader/ambient-globals.ts'
 import { createEvaluator } from '../../../engine/loader/evaluate.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 
-/** Program factories, prepended to this script by `programs.ts`. Each takes the globals to use. */
+/**
+ * A factory function for each program, which takes the globals that the program will see.
+ * `programs.ts` prepends the definition to this script.
+ */
 declare const figurePrograms: Readonly<Record<string, (ambient: object) => unknown>>;
 
 const ambient = Object.defineProperties({}, createAmbientGlobals()) as object;

@@ -40,7 +40,7 @@ export class PlayFigure {
   readonly element = html('div', { class: 'play' });
   readonly #lab: ShownLab;
   readonly #play: FigurePlay;
-  /** Shown once the run is modified, because the introduction describes the original run. */
+  /** A prefix for the introduction, which describes the original run. Shown on modified runs. */
   readonly #caveat = html('b', {}, 'Before your changes: ');
   readonly #code = html('span', { class: 'code' });
   readonly #diagram = new RunDiagram(
@@ -80,7 +80,7 @@ export class PlayFigure {
       move: (move) => this.#move(move),
       change: (next) => void this.#change(next),
     });
-    // Skip the question for a modified run, since it is about the original one.
+    // The question is about the original run, so skip it if the run has been modified.
     if (isChanged(changes)) this.#question.skip();
     this.#explorer.element.open = isChanged(changes);
     this.#viewerState = this.#read(this.#question.isAnswered ? Infinity : this.#decisive);

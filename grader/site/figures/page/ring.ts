@@ -155,7 +155,8 @@ export class Ring {
     );
     const isPair = nodes.length <= 2;
     const [x, y] = findBetween(from, to, isPair ? 0.36 : 0.28);
-    // Offsets are percentages of the label's size. Cards leave less room beside the lower nodes.
+    // Offsets are percentages of the label's size. Labels near the lower nodes get a smaller
+    // sideways offset, because the state cards leave less room there.
     const isLevel = Math.abs(dy) < 1;
     const aside = isLevel ? 0 : Math.sign(x - 50) * (dy > 0 ? 52 : 12);
     const below = isPair ? -Math.sign(dx) : Number(isLevel);

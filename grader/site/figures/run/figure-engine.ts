@@ -10,7 +10,8 @@ export type PlayEdits = { readonly edits?: string | undefined };
 export type FigurePlay = Omit<Play, 'isDecisive' | 'isOfLaterStep' | 'focus' | 'scenario'> &
   PlayEdits & {
     /**
-     * Whether the default run was recorded at build time, so only modified runs need the engine.
+     * Whether the default run was recorded at build time. If it was, the engine isn't needed until
+     * the reader modifies the run.
      */
     readonly isRecorded: boolean;
   };

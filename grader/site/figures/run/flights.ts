@@ -20,8 +20,8 @@ function findStates(all: readonly Fate[], past: readonly Fate[], since: Millis):
   const end = past.findLast(isEnd);
   if (end && end.at < since) return [...held];
   if (end) return [...held, end.type === 'drop' ? 'lost' : 'arrived'];
-  // Look ahead to tell a held copy from a held original: if the next event is a delivery or a drop
-  // instead of a release, the original was still in flight.
+  // Look at the message's next event to find out whether the original or a copy was held. A
+  // delivery or a drop means that a copy was held and the original is still in flight.
   const isCopied = all[1] !== undefined && isEnd(all[1]);
   return isHeld && !isCopied ? ['held'] : [...held, 'flying'];
 }

@@ -31,7 +31,10 @@ export type MessageChange = MessageName & { readonly at?: Millis } & (
     | { readonly do: 'release'; readonly at: Millis }
   );
 
-/** An action at time `at`. A fault without `for` lasts until a `restart` or a `heal`. */
+/**
+ * An action that happens at time `at`. `for` is a fault's duration. If it's omitted, the fault
+ * lasts until a `restart` or a `heal`.
+ */
 export type FaultChange = { readonly at: Millis; readonly for?: Millis } & (
   | { readonly do: 'crash' | 'pause' | 'restart' | 'timeout'; readonly node: NodeId }
   /** Partitions or reconnects two groups, each a comma-separated list of node IDs. */

@@ -87,8 +87,9 @@ export const canRunPlay = (lab: FigureLab, play: Play): boolean =>
   findCourseProgram(lab, play) !== undefined;
 
 /**
- * Runs a play on the student's code if its step is complete and the run reaches the decisive event.
- * Otherwise, or if the play requires a specific program, uses the course's code.
+ * Runs a play, using the student's code if they have completed the play's step. Falls back to the
+ * course's code if the play needs a specific program, or if the student's code never reaches the
+ * event that the play is about.
  */
 export async function runPlay(lab: FigureLab, play: Play, changes: RunChanges): Promise<FigureRun> {
   const own = ownProgram(lab, play);

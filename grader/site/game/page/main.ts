@@ -1,4 +1,4 @@
-/** Opens the game: with all levels on its own page, or with the first one on the front page. */
+/** The game's entry point. The game page offers every level, and the front page only the first. */
 import { button, html } from '../../../viewer/page/dom.ts';
 import { SafeStorage } from '../../editor/work/safe-storage.ts';
 import { GAME_PAGE, type Level } from '../level.ts';

@@ -9,7 +9,7 @@ import { playGame, type Opponent, type Position } from './play-game.ts';
 export type Advice = { readonly text: string; readonly key?: string };
 type Choice = Required<Advice> & { readonly result: Game };
 
-/** The lookahead limit, which is more moves than any tutorial level needs. */
+/** How many moves to look ahead. This is enough to finish any tutorial level. */
 const MAX_CUED_MOVES = 12;
 
 function describeOffer({ text, intent }: MoveOffer, { flights, nodes }: Position): string {
@@ -45,7 +45,8 @@ function findSolutionMove(level: Level, game: Game, position: Position): Choice 
 }
 
 /**
- * Finds the move that a tutorial step suggests, if following the suggestions still leads to a win.
+ * Finds the move that the current tutorial step recommends. Returns undefined if the player can no
+ * longer win by following the tutorial.
  */
 async function findCuedMove(
   level: Level,

@@ -131,7 +131,10 @@ export const bank: GameLab = {
   createTracker: () => new BankTracker(true),
 };
 
-/** Uses Lab 1's example server. It already executes duplicate requests, so no mutant is needed. */
+/**
+ * A bank that runs Lab 1's example server. That server doesn't detect duplicate requests, so it
+ * already has the bug and no mutant is needed.
+ */
 export const exampleBank: GameLab = {
   ...bank,
   roles: { ...bank.roles, bank: { server: 'given' } },

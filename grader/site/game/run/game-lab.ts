@@ -13,7 +13,10 @@ export type GameCard = PictureCard & {
   readonly isClient?: boolean;
 };
 
-/** Tracks node state from a run's events. It infers in-memory state from how the program works. */
+/**
+ * Reconstructs each node's state from a run's events. The events don't include in-memory state, so
+ * a tracker relies on knowing how the program works.
+ */
 export type StateTracker = {
   follow(event: TraceEvent): readonly GameEvent[];
   describe(node: NodeId): GameCard;
@@ -27,13 +30,19 @@ export type GameLab = Pick<LabKit, 'labels' | 'createBoot'> &
      */
     readonly monitor: MonitorFactory;
     readonly roles: Readonly<Record<NodeId, Plain>>;
-    /** Maps each rule whose violation wins the game to a headline. Other violations show a hint. */
+    /**
+     * The rules that the player can break to win, each mapped to the headline shown for the win.
+     * Breaking any other rule only shows a hint.
+     */
     readonly harms: Readonly<Record<string, string>>;
     /** For each client call, builds the method name and arguments to pass to `World.invoke`. */
     readonly calls: Readonly<
       Record<string, (node: NodeId, nth: number) => readonly [method: string, ...args: Plain[]]>
     >;
-    /** The fixed version of this system, if the bug comes from `roles` instead of a mutant. */
+    /**
+     * The bug-free version of this system. Set only if the bug is selected by `roles`, such as a
+     * role that runs the example server, rather than by a mutant program.
+     */
     readonly corrected?: GameLab;
     describeMessage(message: Plain): MessageLabel;
     createTracker(): StateTracker;

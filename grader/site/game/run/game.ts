@@ -31,7 +31,7 @@ export const addMove = ({ moves, now }: Game, intent: Intent): Game => ({
 
 export const addRound = ({ moves, now }: Game): Game => ({ moves, now: now + ROUND });
 
-/** Returns the move just made, or undefined if a round has passed since or there are no moves. */
+/** Returns the last move, or undefined if no move has been made in the current round. */
 export const findLastMove = ({ moves, now }: Game): Move | undefined =>
   moves.at(-1)?.at === now ? moves.at(-1) : undefined;
 

@@ -93,7 +93,7 @@ class Linker {
         if (name === undefined) return `var ${local} = { ...${whole}, default: ${whole} };`;
         return `var ${local} = ${name === 'default' ? whole : `${whole}[${quote(name)}]`};`;
       });
-    // Allow a module to import its own namespace. Given files do so to freeze their exports.
+    // A module may import its own namespace. The provided files use this to freeze their exports.
     const isOwnNamespace = file === importer && !isStarExport && names.every(({ name }) => !name);
     const other = isOwnNamespace ? own : external ? undefined : await this.link(file);
     if (!other && names.length === 0 && !isStarExport) return [];
@@ -137,7 +137,8 @@ export async function buildSmall(options: BuildOptions): Promise<BuiltProgram> {
   const { path: entry = '' } = await linker.resolve(String((entryPoints as string[])[0]));
   linker.addLine(`var ${globalName} = ${(await linker.link(entry))?.variable};`);
   const code = linker.lines.join('\n');
-  // Let esbuild decide: the forbidden text may be in a comment or dead code that it would remove.
+  // If the code seems to use forbidden syntax, fall back to esbuild. The match may be inside a
+  // comment or dead code, both of which esbuild removes.
   if (findForbiddenSyntax(code, () => undefined).length > 0)
     throw new UnsupportedSourceError('it has a text that may be refused');
   const sources = linker.files.map((file) => path.relative(absWorkingDir, file));

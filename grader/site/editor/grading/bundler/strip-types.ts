@@ -135,7 +135,8 @@ class TypeStripper {
     // The parser treats a modifier at the end of a line as a field name, but esbuild may not.
     if (!computed && IS_MODIFIER.test(key.name ?? ''))
       throw new UnsupportedSourceError('a member has the name of a modifier');
-    // Add a semicolon. With modifiers removed, a leading `[` or `*` would continue the last field.
+    // Insert a semicolon before the member. Once its modifiers are removed, it could start with `[`
+    // or `*` and be parsed as a continuation of the previous field.
     this.edits.push({ at: start, text: ';' });
     this.#blankMatches(MODIFIERS, start, key.start);
     const mark = key.end + (computed ? 1 : 0);

@@ -6,7 +6,7 @@ export type ToHost = { readonly task: Task; readonly code?: string };
 /** A run's current position: the active node, the event count and the virtual time. */
 export type RunPlace = Pick<ExceededLimit, 'node' | 'events' | 'at'>;
 
-/** Messages from a host worker, which can post them even while it's stuck in an infinite loop. */
+/** Messages from a host worker. A worker can send messages even during an infinite loop. */
 export type FromHost =
   /** A `HostMessage` serialized as JSON, so that it matches what a Node host process would send. */
   | { readonly type: 'answer'; readonly json: string }

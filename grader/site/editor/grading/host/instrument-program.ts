@@ -31,7 +31,8 @@ const isText = (node: AnyNode): boolean =>
   (node.type === 'BinaryExpression' && (isText(node.left) || isText(node.right)));
 
 /**
- * If an AST node may grow a collection or string, returns the subexpression to add a counter to.
+ * Detects code that may grow a collection or string, and returns the subexpression to instrument.
+ * For example, returns `x` for `list.push(x)`.
  */
 function findGrowth(node: AnyNode): AnyNode | undefined {
   if (node.type === 'CallExpression' && GROWING_METHODS.has(findMethodName(node))) {
@@ -81,7 +82,8 @@ export function instrumentProgram(code: string, hasTailCalls = false): string {
   const closing: TextEdit[] = [];
   const visit = (node: AnyNode): void => {
     const body = node.type.includes('Function') && (node as { body: AnyNode }).body;
-    // Count async calls as growth: each allocates a promise, and recursion keeps them all alive.
+    // Async calls count toward the memory growth limit. Each call allocates a promise, and runaway
+    // recursion keeps all of those promises alive.
     const mark = (node as { async?: boolean }).async ? `${GROWTH}, ${MARK}` : MARK;
     if (body && body.type === 'BlockStatement')
       opening.push({ at: body.start + 1, text: `${mark};` });
@@ -96,6 +98,7 @@ export function instrumentProgram(code: string, hasTailCalls = false): string {
   } catch {
     return code;
   }
-  // Inner nodes are visited first. At equal offsets, their wrappers must close first and open last.
+  // Inner nodes were visited first. Reverse the opening edits so that wrappers that start at the
+  // same offset nest correctly.
   return PROLOGUE + applyEdits(code, [...closing, ...opening.toReversed()]);
 }

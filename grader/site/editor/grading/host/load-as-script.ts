@@ -12,7 +12,7 @@ const SCOPE_TERMINATOR: object = new Proxy(Object.freeze(Object.create(null) as 
   },
 });
 
-/** Wraps the source in the same scopes as a compartment does. */
+/** Wraps the source in the same nested scopes that an SES compartment uses. */
 function writeScript(source: string, global: object): string {
   // Looking up a name through `with` is slow, so the frozen globals are copied into constants.
   const constants = Object.entries(Object.getOwnPropertyDescriptors(global))

@@ -22,7 +22,7 @@ export class TaskWatchdog {
   /** The latest stack sample from the stalled event, if any. */
   #stack: string | undefined;
   #silentCpuMs = 0;
-  /** CPU time used since the task exceeded its limit in wall-clock time. */
+  /** The CPU time used since the task's wall-clock time passed the limit. */
   #lateCpuMs = 0;
 
   constructor(task: Task, now: number) {
@@ -73,8 +73,8 @@ export class TaskWatchdog {
       return this.#lateCpuMs > this.#allowedMs
         ? { kind: 'slow', ...where, limit: this.#allowedMs }
         : undefined;
-    // A long built-in call produces no stack sample. The last known node may then be from an
-    // earlier event, so don't report it.
+    // There is no stack sample if the program is stuck in a built-in function. In that case, don't
+    // name a node, because the last known node may be from an earlier event.
     return this.#stack === undefined
       ? { kind: 'slow', ...where, node: '', limit: HANG_TIMEOUT_MS }
       : { kind: 'hung', ...where, limit: HANG_TIMEOUT_MS };

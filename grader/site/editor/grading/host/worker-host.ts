@@ -18,8 +18,8 @@ const CHECK_INTERVAL_MS = 200;
 /** The length of one CPU measurement. Keep it short, since it blocks the grader's event loop. */
 const MEASURE_MS = 50;
 /**
- * The cache size for instrumented programs. Grading uses one bundle per set of dependencies, plus
- * versions with loop guards.
+ * The maximum number of instrumented programs to cache. One grading run can need several: a bundle
+ * for each set of dependencies, plus versions of those bundles with loop guards.
  */
 const MAX_MARKED_PROGRAMS = 8;
 

@@ -30,8 +30,8 @@ async function startFullBundler(): Promise<FullBundler> {
 }
 
 /**
- * Whether the bundle includes the student's own code for an earlier lab. That requires esbuild,
- * because the engine detects that lab's unimplemented steps by scanning esbuild's output.
+ * Whether the bundle includes the student's own code for an earlier lab. Such bundles must be built
+ * with esbuild, because the engine scans its output to find the earlier lab's unimplemented steps.
  */
 function hasOwnLowerLab({ metafile }: BuiltProgram): boolean {
   const folders = Object.keys(metafile.inputs).flatMap((file) => /^labs\/[^/]+/.exec(file) ?? []);

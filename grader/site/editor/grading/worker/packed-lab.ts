@@ -7,7 +7,10 @@ export type PackedLab = {
   readonly lab: Lab;
   readonly kit: LabKit;
   readonly scenarios: Readonly<Record<string, Scenario>>;
-  /** Given files for the lab and its dependencies, plus the dependencies' solutions, by path. */
+  /**
+   * The provided files of this lab and its dependencies, keyed by path. Also includes the
+   * dependencies' reference solutions.
+   */
   readonly given: Readonly<Record<string, string>>;
   readonly skeletons: Readonly<Record<string, string>>;
 };

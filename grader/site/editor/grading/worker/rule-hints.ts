@@ -1,4 +1,4 @@
-/** The first hints about a violation, as `npm run hint` gives them. */
+/** Generates the initial hints for a rule violation. They match the output of `npm run hint`. */
 import type { GradedScenario } from '../../../../engine/grading/score.ts';
 import { shownRun } from '../../../../engine/run/shown-run.ts';
 import { listCodeHints } from '../../../../formats/text/excerpt-lines.ts';
