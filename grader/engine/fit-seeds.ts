@@ -32,7 +32,10 @@ export function planSeeds(costs: readonly SeedCost[], budgetMs: number): SeedCou
   return Object.fromEntries(plan(low));
 }
 
-/** Returns the ms per seed of each scenario that finishes within `maxMs`, and the total spent. */
+/**
+ * Times the reference solution for up to `maxMs`. Returns the time per seed (in ms) for each
+ * scenario that finished, and the total time spent.
+ */
 async function timeReference(
   seeds: SeedCounts,
   maxMs: number,

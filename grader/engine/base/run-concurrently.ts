@@ -1,6 +1,6 @@
 /**
- * Calls `work` on each item in order, with at most `atOnce` calls in progress. If `atOnce` is a
- * function, it's called again after each item.
+ * Calls `work` on each item in order, with at most `atOnce` calls in progress. To vary the limit,
+ * pass a function as `atOnce`. It's reevaluated whenever an item finishes.
  */
 export async function runConcurrently<T>(
   items: readonly T[],

@@ -13,8 +13,8 @@ const MIN_SALT_LENGTH = 16;
 const secrets = new Map<string, Uint8Array>();
 
 /**
- * Returns the key of one salted seed. It reveals neither the salt nor any other key. The
- * simulator's own hash is invertible, so the salt itself must never be part of a seed.
+ * Derives a per-seed key from the salt. The key is safe to publish, since it doesn't reveal the
+ * salt or any other key. Never put the salt itself in a seed: the simulator's hash is invertible.
  */
 export function deriveSeedKey(salt: string, scenario: string, number: number): string {
   const secret = secrets.get(salt) ?? scrypt(salt, 'partial-failure/seeds', SCRYPT_COST);
@@ -28,7 +28,7 @@ export function deriveSeedKey(salt: string, scenario: string, number: number): s
 export type SeedSource = {
   /** A secret from which each seed gets a different key. */
   readonly salt?: string | undefined;
-  /** A key to use as is. Up to release 1.4.0, the salt was the key of all its seeds. */
+  /** A key to use directly for every seed. Releases up to 1.4.0 used the salt this way. */
   readonly seedKey?: string | undefined;
 };
 

@@ -11,7 +11,7 @@ import { hasFailed, isNotStarted } from './part-state.ts';
 import type { ScenarioOptions } from './run-scenarios.ts';
 import { scoreParts, type GradedScenario } from './score.ts';
 
-/** Remembers results, so that the final explanation doesn't repeat the work of the early one. */
+/** Caches task results, so that the final report can reuse the early explanation's work. */
 export function memoizeResults(runner: TaskRunner): TaskRunner {
   const results = new Map<string, Map<string, TaskOutcome<Task>>>();
   return {
@@ -61,7 +61,7 @@ export class EarlyExplanation {
     this.#context = context;
   }
 
-  /** Replaces the failure's row with its explained version, if there is one by now. */
+  /** Returns `rows` with the explanation added to the failing row, if the explanation is ready. */
   addTo(rows: readonly GradedScenario[]): GradedScenario[] {
     return rows.map((row) => (row.id === this.#explained?.id ? this.#explained : row));
   }
@@ -78,7 +78,7 @@ export class EarlyExplanation {
     );
     const first = findFirstFailure(this.#toGrade(rows), kit);
     if (!first || this.#mayBeUnwritten(first, rows)) return undefined;
-    // Wait for the first seeds of this part and earlier ones, which may show the bug more clearly.
+    // Wait until all scenarios up to this part have run a seed: one may show the bug more clearly.
     if (untried.some(({ part }) => part.id <= first.part)) return undefined;
     this.#hasStarted = true;
     [this.#explained] = (await explain(this.#toGrade([first]))).rows;

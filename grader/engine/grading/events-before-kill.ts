@@ -6,7 +6,7 @@ import { isPrint, type Print } from '../run/print-log.ts';
 import type { GradedScenario } from './score.ts';
 
 const MAX_CPU_MS = 4000;
-/** How long the event that hangs may run while its prints are collected. */
+/** How long to let a hanging event run in order to collect its debug output. */
 const HANG_CPU_MS = 1000;
 
 type Runner = Pick<TaskRunner, 'run'>;
@@ -40,9 +40,9 @@ export async function addPrintsBeforeKill(
 }
 
 /**
- * Recovers the events of a run whose worker process was killed, by rerunning it. To keep this
- * cheap, the rerun stops before the event that hangs, or after the first twentieth of a slow run.
- * A second rerun collects the prints, including those of the event that hangs.
+ * Reruns a seed to recover the events that were lost when its worker process was killed. To save
+ * time, the rerun stops just before the hanging event, or after the first 5% of a slow run. A
+ * second rerun collects the debug output, including anything that the hanging event printed.
  */
 export async function addEventsBeforeKill(
   row: GradedScenario,

@@ -29,8 +29,8 @@ export function findTodos(text: string, step: string): Todo[] {
 }
 
 /**
- * If a scenario stopped at a `todo`, adds the locations of all that step's `todo`s to its result.
- * They're in the order to implement them: by file, with functions that call the others last.
+ * If a scenario stopped at a `todo`, adds the location of every `todo` in that step to the result.
+ * The locations are in suggested implementation order: by file, with helpers before their callers.
  */
 export function addFirstTodo(row: GradedScenario, lab: Lab, readFile: ReadLabFile): GradedScenario {
   const step = row.failure?.step;

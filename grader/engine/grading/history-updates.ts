@@ -52,7 +52,10 @@ export function findNewStepState(
   return done !== undefined && hasChanged ? state : undefined;
 }
 
-/** Maps keys such as "A restart" to whether that part's program claims to tolerate that fault. */
+/**
+ * Returns which faults each part's program claims to survive. For example, the key "A restart" maps
+ * to true if the program for part A claims to survive restarts.
+ */
 export function listClaims(lab: Lab, rows: readonly RowState[]): ReadonlyMap<string, boolean> {
   const steps = lab.parts.flatMap((part) => part.steps);
   const claimed = new Map<string, boolean>();

@@ -22,9 +22,9 @@ export type StepStatus = Step & {
    * and `broken` if it once passed but has failed since.
    */
   readonly state: 'complete' | 'outdated' | 'broken' | 'incomplete';
-  /** The step's result in the last grading run, if that included the step. */
+  /** The step's result in the last grading run, or undefined if that run skipped the step. */
   readonly lastResult: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
-  /** The faults that the step tests but that the program doesn't claim to survive. */
+  /** Faults that this step tests but that are missing from the program's `survives` list. */
   readonly unclaimed: UnclaimedFaults | undefined;
 };
 
@@ -34,7 +34,7 @@ export type LabStatus = {
   readonly startedParts: readonly Part[];
   /** The parts to finish: all except challenges and skipped independent parts. */
   readonly requiredParts: readonly Part[];
-  /** The step to work on. Undefined if all required steps have passed, even with older code. */
+  /** The step to work on, or undefined if all required steps have passed. Outdated passes count. */
   readonly next: StepStatus | undefined;
   /** Whether the current code has passed every required step. */
   readonly isComplete: boolean;
@@ -43,7 +43,7 @@ export type LabStatus = {
 export const hasPassed = ({ state }: StepStatus): boolean =>
   state === 'complete' || state === 'outdated';
 
-/** Returns a step's unclaimed faults, if an earlier grading run recorded any. */
+/** Returns the step's faults that the program doesn't claim to survive, based on past grading. */
 function readUnclaimedFaults(
   history: GradingHistory,
   part: Part,
@@ -90,8 +90,8 @@ function computeStepStatus(
 }
 
 /**
- * Lists the parts to finish. An independent part is required only if the student has started it.
- * If no part is started, the parts that were last graded count instead, or else all parts do.
+ * Lists the parts that the student must finish. An independent part is required only once it's
+ * started. If nothing is started, falls back to the most recently graded parts, then to all parts.
  */
 function listRequiredParts(
   { lab }: GradingHistory,
@@ -172,6 +172,9 @@ export function findUnfinishedLab<T extends { readonly status: LabStatus }>(
   return [...labs.slice(start), ...labs].find(({ status }) => status.next || !status.isComplete);
 }
 
-/** The step that a link to a lab opens: the next step, or else the first with an outdated pass. */
+/**
+ * Picks the step to show when a lab is opened. This is the student's next step or, if there is
+ * none, the first step that passed only with older code.
+ */
 export const findStepToShow = ({ next, steps }: LabStatus): string =>
   (next ?? steps.find(({ state }) => state === 'outdated'))?.id ?? 'A1';

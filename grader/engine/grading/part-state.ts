@@ -9,14 +9,14 @@ const lacksFirstStep = ({ part, rows }: PartScore): boolean =>
   rows.some((row) => isNotStarted(row) && row.failure?.step === part.steps[0]?.id);
 
 /**
- * Whether a part's failures mean only that it isn't implemented yet: none of its scenarios pass,
- * and it's a challenge (optional extra), follows an incomplete part, or has a `todo` in its first
- * step. Never true of an independent part, which can be done in any order.
+ * Whether a part fails just because it isn't implemented yet. We assume so if none of its scenarios
+ * pass, and the part is an optional challenge, follows an incomplete part, or has a `todo` in its
+ * first step. Always false for independent parts, which can be done in any order.
  */
 export function isUnimplementedPart(score: PartScore, parts: readonly PartScore[]): boolean {
   if (score.part.independent) return false;
   const previous = parts[parts.indexOf(score) - 1];
-  // We can't tell if either part was only partly graded or has hidden scenarios.
+  // The check needs complete results for both parts, with no skipped or hidden scenarios.
   const isFullyGraded = ({ part, rows }: PartScore): boolean =>
     rows.length === part.scenarios.length;
   if (!previous || !isFullyGraded(previous) || !isFullyGraded(score) || score.rows.some(isPassed))

@@ -5,7 +5,7 @@
 import type { Lab, Part } from '../../kit/manifest.ts';
 import type { GradedScenario } from './score.ts';
 
-/** The fields of a result row that a stored report also has. */
+/** The subset of a scenario's result that is also available in saved reports. */
 export type RowState = Pick<GradedScenario, 'steps' | 'verdict' | 'unclaimed' | 'isEdited'> & {
   readonly failure?: { readonly step?: string | undefined } | undefined;
 };
@@ -13,7 +13,7 @@ export type RowState = Pick<GradedScenario, 'steps' | 'verdict' | 'unclaimed' | 
 /** A lab's grading history, from `.grades` or from browser storage. */
 export type GradingHistory = {
   readonly lab: Pick<Lab, 'folder' | 'parts' | 'ungradedSteps'>;
-  /** The rows of the last grading run. Without a `record`, they alone decide what is complete. */
+  /** The last grading run's results. If `record` is absent, progress is based on these alone. */
   readonly rows?: readonly RowState[] | undefined;
   /** The steps that were complete at some point. A step that has since regressed is `broken`. */
   readonly record?: ReadonlyMap<string, 'complete' | 'broken'> | undefined;
@@ -32,7 +32,7 @@ export const hasIndependentParts = ({ parts }: Pick<Lab, 'parts'>): boolean =>
 export const findPartId = ({ steps: [step = ''] }: RowState): string => step.charAt(0);
 
 /**
- * Whether a verdict shows that the student has written some code. All verdicts do, except
+ * Whether a verdict shows that the student has written some code. True for every verdict except
  * `not-started` (the run hit a `todo`) and `broken` (the run couldn't be judged).
  */
 const provesWorkStarted = (verdict = 'not-started'): boolean =>

@@ -91,8 +91,8 @@ export class ScenarioRun {
   async runBatch(batch: number): Promise<TaskOutcome | undefined> {
     if (this.#isSettled) return undefined;
     const lastBatch = this.#starts.length - 1;
-    // The last batch needs to know which coverage conditions the others met. Rather than block a
-    // worker, return now: the call that completes the other batches will run it.
+    // The last batch depends on the coverage from all earlier batches. Defer it instead of blocking
+    // a worker. It will run as soon as the earlier batches have finished.
     if (batch === lastBatch && this.#next < lastBatch) {
       this.#isLastBatchDeferred = true;
       return undefined;
@@ -120,7 +120,7 @@ export class ScenarioRun {
       seeds: seeds.slice(from, to ?? lastBatchEnd),
       minSeeds: (to ?? minSeeds) - from,
       ...(to === undefined && this.#merged && { witnessed: this.#merged.witnessed }),
-      // Earlier seeds count toward the time allowance, as they would within a single task.
+      // Add the earlier seeds' CPU allowance, so that batching doesn't tighten the time limit.
       ...(from > 1 && { maxCpuMs: MAX_CPU_MS + CPU_MS_PER_SEED * (from - 1) }),
     };
   }

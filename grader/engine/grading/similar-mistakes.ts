@@ -3,7 +3,7 @@ import type { Lab } from '../../kit/manifest.ts';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
 import type { GradedScenario } from './score.ts';
 
-/** A mutant's declaration, and the first step in which a program can make its mistake. */
+/** The bug in a mutant. `step` is the earliest step at which a student could write the same bug. */
 export type KnownMistake = Omit<MutantDeclaration, 'bug'> & {
   readonly step: string;
   /** The mutant's name, if `npm run fix` offers it as a puzzle (a debugging exercise). */
@@ -28,7 +28,7 @@ export type FailingProgram = {
 
 const MAX_MISTAKES = 3;
 
-/** Names a failure as mutant declarations do: by the violated rule, or else by the verdict. */
+/** Identifies a failure by its violated rule, or else its verdict, to match mutant declarations. */
 const nameFailure = ({ rule, verdict }: Symptom): string => rule ?? verdict;
 
 /**
@@ -78,7 +78,10 @@ function scoreSimilarity({ killers, rule, step }: KnownMistake, program: Failing
 const compareSimilarity = (a: readonly number[], b: readonly number[]): number =>
   b.map((value, i) => value - (a[i] ?? 0)).find((difference) => difference !== 0) ?? 0;
 
-/** Lists the mistakes of mutants that fail the same scenario and share a violated rule. */
+/**
+ * Suggests mistakes that the student may have made. They come from mutants that fail the same
+ * scenario as the student's program and violate at least one of the same rules.
+ */
 export function findSimilarMistakes(
   known: readonly KnownMistake[],
   program: FailingProgram,

@@ -19,11 +19,14 @@ export const locateSample = (sample: EventSample, mapStack: MapStack): LocatedSa
   kinds: sample.kinds.map(({ stack, ...kind }) => ({ ...kind, places: mapStack(stack) })),
 });
 
-/** Whether the limit is one that a run approaches over many events, rather than within one. */
+/** Whether the limit applies to usage that builds up over many events: total time or memory. */
 export const isCumulative = ({ kind }: ExceededLimit): boolean =>
   kind === 'slow' || kind === 'memory';
 
-/** A run that hit a limit in fewer events than this had slow events, not a *storm* of messages. */
+/**
+ * The minimum number of events for diagnosing a message storm. If a run hits a limit with fewer
+ * events, the cause is slow event handling.
+ */
 const MIN_STORM_EVENTS = 40_000;
 
 export const isEndedByStorm = (exceeded: ExceededLimit, sample: EventSample | undefined): boolean =>

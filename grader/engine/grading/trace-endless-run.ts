@@ -11,9 +11,9 @@ const lacksTrace = ({ verdict, failure }: GradedScenario): boolean =>
     : verdict === 'hung' && !failure?.eventsBeforeKill;
 
 /**
- * Reruns the failure that the report will show if it has no trace, and adds the trace to its result
- * in `rows`. A trace is missing if the worker process was killed, or if the run was endless or very
- * long: grading doesn't trace those, because each takes as long as several scenarios.
+ * Makes sure that the failure shown in the report has a trace, rerunning its seed if necessary. The
+ * trace is missing if the worker process was killed. Grading also skips tracing endless or very
+ * long runs, because one such trace takes as long as several scenarios.
  */
 export async function traceEndlessRun(
   rows: readonly GradedScenario[],

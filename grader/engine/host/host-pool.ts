@@ -57,7 +57,7 @@ export class HostPool {
   readonly #queue: QueuedTask[] = [];
   readonly #hosts = new Set<Host>();
   readonly #idle: Host[] = [];
-  /** The running tasks, each with its host once it has one. */
+  /** Maps each running task to its host, or to undefined while the task waits for a host. */
   readonly #running = new Map<QueuedTask, Host | undefined>();
   #busyCount = 0;
   #ended = false;
@@ -135,7 +135,7 @@ export class HostPool {
   }
 
   async #takeHost(mustBeNew: boolean): Promise<Host | TaskOutcome<Task>> {
-    // Whatever killed one host may also have killed those started at the same time.
+    // Retries get a new host, since whatever killed the last host may have killed others too.
     if (mustBeNew) return this.#startHost();
     // Skip idle hosts that have died: a host can be killed for a limit just after it replies.
     while (this.#idle.at(-1)?.hasEnded) this.#idle.pop();

@@ -24,10 +24,10 @@ export type Handout = {
 // Undefined in the course's repository. `init` rewrites the next line in the students' copy.
 export const HANDOUT = undefined as Handout | undefined;
 
-/** Whether students get this lab. The package has the other labs too, as dependencies. */
+/** Whether this lab is assigned to students. Other labs are packaged only as dependencies. */
 export const isInStudentCopy = ({ id }: { readonly id: string }): boolean =>
   HANDOUT?.labs.includes(id) ?? true;
 
-/** Returns the suite with which students grade this lab by default, if there is one. */
+/** Returns this lab's default test suite in the students' copy, if any. */
 export const findDefaultSuite = ({ id }: { readonly id: string }): PackedSuite | undefined =>
   HANDOUT?.suites.find(({ lab, outline }) => lab === id && outline);

@@ -13,7 +13,7 @@ export const listCandidates = (target: string): string[] => [
   `${target}.js`,
 ];
 
-/** Resolves an import, but only to a file that the course supplies, which need not be on disk. */
+/** Resolves an import if it refers to a course-provided file, even if that file isn't on disk. */
 export function findSuppliedFile(
   target: string,
   isSupplied: (file: string) => boolean,
@@ -30,7 +30,10 @@ export function findFile(target: string): string | undefined {
   return listCandidates(target).find(isFile) ?? [target].find((folder) => fs.existsSync(folder));
 }
 
-/** Finds a file whose name differs only in case, which only some file systems would match. */
+/**
+ * Finds a file whose name matches `file` except for case. An import with the wrong case would work
+ * only on case-insensitive file systems.
+ */
 export function findFileWithOtherCase(file: string): string | undefined {
   const folder = path.dirname(file);
   const [name, names] = [path.basename(file), fs.existsSync(folder) ? fs.readdirSync(folder) : []];

@@ -6,7 +6,10 @@ type Harden = <T>(value: T) => T;
  */
 const MAX_DEPTH = 3;
 
-/** Whether a function has only a primitive `length` and `name`, and so nothing more to freeze. */
+/**
+ * Whether a shallow freeze is enough for a function. That's the case if its only properties are
+ * `length` and `name`, and both are primitives.
+ */
 const isBare = (value: { name: unknown; length: unknown }, keys: readonly unknown[]): boolean =>
   keys.length === 2 &&
   keys[0] === 'length' &&

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { ROOT } from '../paths.ts';
 import { isInside } from './find-file.ts';
 
-/** `files` lists a lab's *given files*: the course provides them, and grading uses its copies. */
+/** The files that the course provides for a lab. Grading always uses the course's own copies. */
 export type ProvidedFiles = {
   readonly folder: string;
   readonly files: readonly string[];
@@ -11,7 +11,7 @@ export type ProvidedFiles = {
   readonly written?: readonly string[];
 };
 
-/** A program for one lab: the path of its `index.ts`, and the lab's given files. */
+/** A program for one lab: the path of its `index.ts`, and the files that the course provides. */
 export type LabProgram = { readonly entry: string; readonly given?: ProvidedFiles };
 
 /** The programs for the labs that a submission depends on. `#lab3` resolves to the key `lab3`. */
@@ -20,7 +20,7 @@ export type Dependencies = { readonly [lab: string]: Required<LabProgram> };
 export type ProgramFolder = {
   /** The program's own folder. It may only import files from there. */
   readonly root: string;
-  /** Where the program expects its given files, whether or not they exist on disk. */
+  /** The folder where the program expects the course-provided files. They need not be on disk. */
   readonly givenFolder: string;
   readonly given: ProvidedFiles | undefined;
 };
@@ -28,7 +28,9 @@ export type ProgramFolder = {
 /** The folders that contain trusted programs, such as solutions and mutants (buggy solutions). */
 const courseFolders = new Set(['solutions', 'grader'].map((folder) => path.join(ROOT, folder)));
 
-/** Trusts the programs in `folder`, such as a suite's mutants, to import the course's code. */
+/**
+ * Marks `folder` as trusted, so its programs (such as a suite's mutants) can import course code.
+ */
 export const addCourseFolder = (folder: string): void => void courseFolders.add(folder);
 
 export const isCourseFile = (entry: string): boolean =>

@@ -22,7 +22,7 @@ export class BundlerOverloadError extends Error {}
 
 type Built = BuildResult<{ write: false; metafile: true }>;
 type Options = BuildOptions & { readonly write: false; readonly metafile: true };
-/** A crash or timeout of the bundler. `isSuspect` means that the input is the only known cause. */
+/** A bundler crash or timeout. `isSuspect` is true if nothing but the input explains it. */
 type BundlerFailure = { readonly reason: string; readonly isSuspect: boolean };
 
 const TIMED_OUT: BundlerFailure = { reason: 'timed out', isSuspect: true };
@@ -72,7 +72,7 @@ async function classifyFailure(error: Partial<BuildFailure>): Promise<BundlerFai
 async function tryBuild(options: () => Options, ms: number): Promise<Built | BundlerFailure> {
   let timer: AwakeTimer | undefined;
   const timeout = new Promise<BundlerFailure>((resolve) => {
-    // This timer keeps Node running, or it could exit before esbuild sees that its process died.
+    // The timer also keeps Node from exiting before esbuild notices that its child process died.
     timer = startAwakeTimer(ms, () => resolve(TIMED_OUT), true);
   });
   const building = (async () => startBuild(options()))().catch(classifyFailure);

@@ -9,7 +9,10 @@ import { normalizeLineEnds, readPlainFile } from './plain-file.ts';
 
 export type OriginalKind = 'skeletons' | 'given';
 
-/** Returns the path of the copy of a file in `labs/`. The `.txt` suffix hides it from compilers. */
+/**
+ * Given a file in `labs/`, returns the path where the course keeps its original. The `.txt` suffix
+ * makes compilers ignore the original.
+ */
 export const toOriginalPath = (file: string, kind: OriginalKind): string =>
   `grader/${file.replace(/^labs\/[^/]+\//, `$&originals/${kind}/`)}.txt`;
 
@@ -37,7 +40,7 @@ export const toArchivePath = (file: string): string =>
 
 const cache = new Map<string, readonly (readonly [name: string, text: string])[]>();
 
-/** Returns each released version of a skeleton or a given file. */
+/** Returns the contents of every released version of a starter file or course-provided file. */
 export function listReleasedTexts(file: string): string[] {
   const archive = path.join(ROOT, toArchivePath(file));
   if (!cache.has(archive)) {
@@ -49,7 +52,7 @@ export function listReleasedTexts(file: string): string[] {
   );
 }
 
-/** Returns each version that counts as unedited: the current original, then the released ones. */
+/** Returns all versions of a file that count as unedited: the current one, then past releases. */
 export const listOriginalTexts = (file: string): string[] =>
   [findOriginal(file) ?? [], listReleasedTexts(file)].flat();
 

@@ -94,11 +94,11 @@ export class EndlessLoops {
     return state;
   }
 
-  /** Finds which loop on a hang's stack is infinite, and points the hang's stack at that loop. */
+  /** Finds the infinite loop that caused a hang, and updates the stack trace to point to it. */
   async #probe(code: string, task: RunTask, hang: Hang, runInHost: RunInHost): Promise<Hang> {
     const { exceeded, done: finishedSeeds } = hang;
     if (!['hung', 'memory', 'growing'].includes(exceeded.kind)) return hang;
-    // The parser is rarely needed, and if it fails to load, grading is only slower.
+    // Load the parser lazily, since it's rarely needed. Without it, grading is slower but correct.
     const parser = await import('./guard-loops.ts').catch(() => undefined);
     if (!parser) return hang;
     const { findLoops, guardLoops } = parser;

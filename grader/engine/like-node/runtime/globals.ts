@@ -29,7 +29,7 @@ function copyClass(Real: object, overrides: object = {}, defaultArg?: () => numb
   return Object.defineProperty(Object.assign(Copy, statics, overrides), 'name', { value: name });
 }
 
-/** The wall-clock time whenever a node starts: January 1, 2025. */
+/** `Date` is reset to this time, January 1, 2025, whenever a node starts. */
 const EPOCH = 1_735_689_600_000;
 const readDate = (): number => EPOCH + math.floor(findEnv().now());
 const dateShim = copyClass(

@@ -30,7 +30,9 @@ export class TextEncoder {
   }
 }
 
-/** The first bytes of a UTF-8 character, decoded as Latin-1, at the end of a chunk. */
+/**
+ * Matches an incomplete UTF-8 sequence at the end of a chunk. Decode the chunk as Latin-1 first.
+ */
 const PARTIAL_CHARACTER = /([\xc2-\xf4]|[\xe0-\xf4][\x80-\xbf]|[\xf0-\xf4][\x80-\xbf]{2})$/;
 type DecoderOptions = { fatal?: boolean; ignoreBOM?: boolean } | undefined;
 
