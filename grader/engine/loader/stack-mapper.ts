@@ -44,7 +44,10 @@ export class StackMapper {
     this.#map = new TraceMap(map);
   }
 
-  /** The student's frames, innermost first, or those of the course if the student has none. */
+  /**
+   * Returns the frames in the student's files, innermost first. If there are none, returns the
+   * frames in the provided files.
+   */
   mapStack(stack: string): SourceLocation[] {
     const frames = this.#mapFrames(stack);
     const studentFrames = frames.filter(({ file }) => !this.#providedFiles.includes(file));

@@ -15,8 +15,8 @@ const readProvidedTexts = ({ givenFolder, given }: ProgramFolder): [string, stri
   ]);
 
 /**
- * Resolves an import path. `../../labs/lab1-rpc/types.ts` refers to a given file of Lab 1, and must
- * still do so when the lab's folder is submitted in a different location under a different name.
+ * Resolves an import path. An import of a provided file, such as `../../labs/lab1-rpc/types.ts`,
+ * has to work even if the submitted lab folder was moved or renamed.
  */
 function resolveImport(
   specifier: string,
@@ -32,7 +32,7 @@ function resolveImport(
 }
 
 /**
- * An esbuild plugin that replaces the submitted copies of given files with the course's originals.
+ * An esbuild plugin that replaces submitted copies of the provided files with the originals.
  * @param replaced receives the paths of modified copies, relative to the first program
  */
 export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: string[]): Plugin {
@@ -45,7 +45,7 @@ export function useProvidedFiles(programs: readonly ProgramFolder[], replaced: s
       hooks.onResolve({ filter: /^\./ }, ({ path: specifier, kind, resolveDir }) => {
         const target = resolveImport(specifier, resolveDir, programs);
         const file = findSuppliedFile(target, (name) => texts.has(name));
-        // Given files don't have to be submitted, so the file may not exist.
+        // Students don't have to submit the provided files, so this file may not exist.
         return kind === 'import-statement' && file !== undefined ? { path: file } : undefined;
       });
       hooks.onLoad({ filter: /.*/ }, ({ path: file }) => {

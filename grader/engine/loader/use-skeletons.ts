@@ -18,8 +18,9 @@ const describeMissingSkeleton = (file: string): string =>
   'Grade with a fresh copy of the course.';
 
 /**
- * An esbuild plugin that substitutes skeletons (starter files) for missing files. It doesn't apply
- * to the workspace's `labs/`, where a missing file is an accident that the student can undo.
+ * An esbuild plugin that substitutes skeletons (starter files) for missing files. It skips the
+ * workspace's `labs/` folder: a file missing there was probably deleted by accident, and the
+ * student can restore it.
  * @param missing receives the paths of the missing files, relative to the first program
  */
 export function useSkeletons(programs: readonly ProgramFolder[], missing: string[]): Plugin {

@@ -11,11 +11,11 @@ const isRemoved = (file: string): boolean =>
   !fs.existsSync(file) || readPlainFile(file).text?.trim() === '';
 
 /**
- * Rewrites a test file so that each name that it imports from the student's files goes through
- * a function in table-runner.ts. A file that exists is still imported, so its errors aren't
- * hidden. Line numbers stay the same.
- * @param folder where the student's files are
- * @param loader that function, and the import path of table-runner.ts
+ * Rewrites a test file's imports of student code to go through a loader function in
+ * table-runner.ts. Student files that exist are imported as usual, so errors in them are reported.
+ * Preserves line numbers.
+ * @param folder the folder that contains the student's files
+ * @param loader the loader function's name, and the import path of table-runner.ts
  */
 export function rewriteImports(
   text: string,

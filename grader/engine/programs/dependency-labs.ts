@@ -14,8 +14,8 @@ import { resolveDisplayPath, solutionEntry, studentEntry, ROOT } from '../paths.
 import type { Lab, Part } from '../../kit/manifest.ts';
 
 /**
- * The `--base` option, which selects the code for those labs: the reference solution, the student's
- * own labs, or the path of one program, relative to the course folder.
+ * The `--base` option, which selects the code to use for a lab's dependencies: the reference
+ * solution, the student's own labs, or a program's path relative to the course folder.
  */
 export const BaseSchema = z.union([
   z.literal(['solution', 'mine']),
@@ -98,7 +98,7 @@ export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): Mis
   return [...todos, ...missingFunctions].toSorted((a, b) => (a.step < b.step ? -1 : 1));
 }
 
-/** For each lab that a part depends on, returns the first missing step that the part needs. */
+/** Returns the unimplemented steps that block a part, keeping only the first per dependency. */
 export function findNeededSteps({ needs }: Part, missing: readonly MissingStep[]): MissingStep[] {
   const needed = missing.filter(({ lab, step }) =>
     needs[lab.id]?.some((prefix) => step.startsWith(prefix)),

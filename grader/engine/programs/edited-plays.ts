@@ -1,4 +1,6 @@
-/** Detects edits to a *play* (a demo from the notes), whose conclusion may then no longer hold. */
+/**
+ * Detects edits to a *play* (a demo from the notes). An edit may invalidate the play's conclusion.
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '../../kit/manifest.ts';
@@ -6,7 +8,7 @@ import { normalizeLineEnds, readPlainFile } from '../loader/plain-file.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import { checksumText } from './provided-files.ts';
 
-/** Maintained by `npm run check originals`. `init` writes a new one for the students' copy. */
+/** Maintained by `npm run check originals`. `init` regenerates it for the students' copy. */
 export const PLAY_CHECKSUMS_FILE = 'grader/engine/programs/plays.sha256';
 
 /** File contents, by path relative to the course root. */

@@ -54,7 +54,7 @@ function findModifiedFiles(folder: string, sums: string, labs: readonly Lab[]): 
   return files.filter((file) => !sums.includes(`${checksum(file)} ${file}\n`));
 }
 
-/** Lists the given files of these labs that match neither this version nor an earlier release. */
+/** Lists the provided files that were modified. Copies from earlier releases are accepted. */
 export const listModifiedGivenFiles = (labs: readonly Lab[], sums = readChecksums()): string[] =>
   labs
     .flatMap((lab) => findModifiedFiles(`labs/${lab.folder}`, sums, [lab]))
@@ -70,7 +70,7 @@ export const isProvided = (file: string, text?: string): boolean =>
 
 export const RESTORE_COMMAND = 'npm run reset -- --given';
 
-/** Returns the error lines that block grading if a lab's given files were modified. */
+/** Returns the lines of an error message if any of the lab's provided files were modified. */
 export function describeModifiedGivenFiles(lab: Lab, sums = readChecksums()): string[] {
   const files = listModifiedGivenFiles([lab], sums);
   if (files.length === 0) return [];

@@ -7,8 +7,8 @@ import { listLabFiles } from './dependency-labs.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
 
 /**
- * Whether every file that students write is identical to its skeleton. Finding a `todo` doesn't
- * prove that, because most edited programs still have `todo` calls in later steps.
+ * Whether all of the student's files are identical to their skeletons. Searching for `todo` calls
+ * wouldn't work, because most edited programs still have some in later steps.
  */
 export const isUntouchedLab = (lab: Lab, entry: string): boolean =>
   path.basename(entry) === 'index.ts' &&

@@ -1,6 +1,7 @@
 /**
- * Keeps a puzzle (a find-the-bug exercise) from revealing later parts of the lab, by minifying
- * their code into the `rest` folder. A partly visible class extends a hidden one in that folder.
+ * Keeps a puzzle (a find-the-bug exercise) from revealing later parts of the lab. The code for
+ * those parts is minified and moved to the `rest` folder. If only some of a class's methods may be
+ * shown, the class is split into a visible subclass and a hidden base class.
  */
 import { transform } from 'esbuild';
 import { formatCode } from '../install/formatter.ts';

@@ -1,4 +1,7 @@
-/** Reads the mistakes that a lab's mutants (solutions with a planted bug) declare, for hints. */
+/**
+ * Each mutant (a solution with a planted bug) includes a description of its mistake. This module
+ * reads the descriptions for use in hints.
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '../../kit/manifest.ts';
@@ -20,9 +23,9 @@ function readStrings(source: string, field: string): string[] {
 }
 
 /**
- * Parses a mutant's declaration from its original or packaged source. Importing the mutant would
- * run the labs it depends on, which may be student code, and bundled commands have no TypeScript
- * loader. `killers` lists the scenarios that catch the bug.
+ * Parses a mutant's declaration from its original or packaged source. We can't simply import the
+ * mutant: that would run its dependencies, which may be student code, and the bundled commands
+ * can't load TypeScript. In the result, `killers` lists the scenarios that catch the bug.
  */
 export function parseDeclaration(source: string): Omit<MutantDeclaration, 'bug'> | undefined {
   const code = source.replaceAll(/^\s*\/\/.*$/gm, '');

@@ -31,7 +31,7 @@ export type NamedPuzzle = PartialPuzzle & {
   /** The mutant's name, which gives the bug away. */
   readonly name: string;
   readonly declaration: MutantDeclaration;
-  /** The scenarios that fail because of the bug, in the puzzle's part and those it builds on. */
+  /** The scenarios that the bug causes to fail, in the puzzle's part and its prerequisites. */
   readonly failingScenarios: readonly string[];
 };
 

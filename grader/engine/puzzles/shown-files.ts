@@ -8,8 +8,8 @@ const withoutChallenges = (parts: readonly Part[]): Part[] =>
   parts.filter(({ challenge }) => !challenge);
 
 /**
- * Returns `part` and the parts it builds on. Students must pass them all to see its puzzles. An
- * `independent` part builds on no other, and no part builds on a challenge (optional part).
+ * Returns `part` and its prerequisites, all of which a student must pass to see the part's puzzles.
+ * An `independent` part has no prerequisites. Challenges (optional parts) are never prerequisites.
  */
 export const findPartsUpTo = ({ parts }: Lab, part: Part): Part[] => [
   ...(part.independent ? [] : withoutChallenges(parts.slice(0, parts.indexOf(part)))),
@@ -25,8 +25,8 @@ export function chooseVisibility(lab: Lab, part: Part, file: string): Visibility
   if (part.independent) return 'whole';
   const shownParts = findPartsUpTo(lab, part);
   const partsEditingFile = lab.parts.filter(({ files }) => files.includes(file));
-  // A challenge may list a regular part's file, but its solution is in separate files. So a
-  // challenge matters here only if no regular part edits the file.
+  // Ignore challenges unless they're the only parts that edit this file. A challenge may list the
+  // same file as a regular part, but the challenge's solution is stored in separate files.
   const regularParts = withoutChallenges(
     partsEditingFile.length > 0 ? partsEditingFile : lab.parts,
   );

@@ -9,16 +9,16 @@ import { relateTurns, type Relation } from './related-turns.ts';
 export type CodeExcerpt = {
   readonly node: NodeId;
   readonly at: Millis;
-  /** The message, call or start that the node was handling. Undefined for a timer. */
+  /** The message, call or startup event that the node was handling. Undefined for a timer. */
   readonly event: string | undefined;
   readonly relation: Relation;
   /** Whether an earlier excerpt has all of these lines, possibly with other values. */
   readonly isRepeated?: boolean;
-  /** What this code did, if that is why it's shown: "replied", "saved", "modified this.log", … */
+  /** The action that makes this code relevant, such as "replied" or "modified this.log". */
   readonly action: string | undefined;
   /** If the code threw: its stack frames, innermost first. */
   readonly frames: readonly FunctionRun[];
-  /** The function that handled the event or performed the action, unless there are `frames`. */
+  /** The function that handled the event or performed the action. Unset if there are `frames`. */
   readonly main: FunctionRun | undefined;
   readonly helpers: readonly FunctionRun[];
 };
@@ -31,7 +31,7 @@ const findThrow = ({ effects }: Turn): Effect | undefined =>
 
 const countValues = ({ lines }: FunctionRun): number => lines.filter(({ values }) => values).length;
 
-/** Returns the function with the most lines that have recorded values, to skip thin wrappers. */
+/** Picks the function with the most lines of recorded values, which avoids thin wrappers. */
 const findLongest = (runs: readonly FunctionRun[]): FunctionRun | undefined =>
   runs.toSorted((a, b) => countValues(b) - countValues(a))[0];
 
@@ -95,9 +95,10 @@ function findWriter(recording: Recording, thrower: Turn, { frames }: CodeExcerpt
 }
 
 /**
- * Yields the code of the turns that are related to a violation, nearest first. A function appears
- * again only if it runs a new line. Earlier labs come last, unless they threw or broke the rule.
- * @param repeatsCited whether to include a turn of the proof that runs no new line
+ * Yields code excerpts for the turns related to a violation, most relevant first. A function is
+ * repeated only if it ran a line that hasn't been shown yet. Code from earlier labs comes last,
+ * unless it threw an exception or broke the rule.
+ * @param repeatsCited whether to include a cited turn even if all of its lines were already shown
  */
 export function* generateExcerpts(
   recording: Recording,

@@ -54,7 +54,7 @@ export class FailedCalls {
       this.#calls.set(key, call);
       this.#byCallId.set(message['call'], call);
     }
-    // Lab 1 has its own timeouts, which we can't see, so a call is `unanswered` until its reply.
+    // We can't observe Lab 1's timeouts, so mark the call `unanswered` until a reply arrives.
     if (message['kind'] === 'request')
       this.#calls.set(key, { request, origin, outcome: 'unanswered' });
     const call = this.#calls.get(key);

@@ -30,11 +30,11 @@ export type FunctionRun = Pick<CodeFunction, 'name' | 'file'> &
     /** Zero if the function only resumed after an `await`, or a callback inside it ran. */
     readonly callCount: number;
     readonly isResumed: boolean;
-    /** Whether it's a callback or an override that only passes the call on. */
+    /** Whether the function is a callback or an override that just delegates to another. */
     readonly isWrapper: boolean;
     readonly parameters: readonly Binding[];
     readonly results: readonly string[];
-    /** What it modified. If no value was recorded, `name` is the whole statement. */
+    /** The function's writes. If a write has no recorded value, `name` is the whole statement. */
     readonly writes: readonly Binding[];
     /** In source order. */
     readonly lines: readonly ExecutedLine[];
@@ -42,7 +42,7 @@ export type FunctionRun = Pick<CodeFunction, 'name' | 'file'> &
 
 type Visit = readonly [ProbeSite, SiteVisit];
 
-/** The end of a line whose expression continues on the next line, and the start of such a line. */
+/** These detect a multiline expression by a trailing or leading token, such as `&&`. */
 const OPEN_END = /([(,[=?+]|&&|\|\||=>|(\breturn|[(,=:]) ?\{)$/;
 const OPEN_START = /^([.?:]|&&|\|\|)/;
 

@@ -6,8 +6,8 @@ const MAX_PREVIEWS_PER_SITE = 20_000;
 const MAX_EXCEPTIONS = 100;
 
 /**
- * Keeps each probe's last values as of the moment when an exception was thrown. The simulator sees
- * a rejected promise only later, and by then the same lines may have run again with other values.
+ * Takes a snapshot of each probe's latest values when an exception is thrown. The simulator doesn't
+ * notice a rejected promise right away, and by then the values may have been overwritten.
  */
 export class LastValues {
   readonly #bySite = new Map<number, Execution>();

@@ -25,8 +25,8 @@ function listCauses({ turns }: Recording, effects: readonly Turn[]): Turn[] {
 }
 
 /**
- * Orders all turns by relevance: first those that the violation cites, then their causes. Among the
- * cited turns, those for events marked `isFocus` come first, then those of the blamed node.
+ * Sorts all turns by relevance. The turns that the violation cites come first, followed by their
+ * causes. Among the cited turns, events marked `isFocus` have priority, then the blamed node.
  */
 export function relateTurns(
   recording: Recording,
@@ -39,7 +39,7 @@ export function relateTurns(
   const isBlamed = ({ node }: Turn): boolean => node === violation.node;
   const findSender = ({ sender = -1 }: Turn): Turn | [] => recording.turns[sender] ?? [];
   const all = recording.turns.toReversed();
-  // Several turns can share an instant, so prefer the event that the proof names, if there is one.
+  // Several turns can have the same timestamp, so match by event ID when the proof has an ID.
   const isNamed = violation.proof.some(
     ({ node, at, event }) => event && node === violation.node && at === violation.at,
   );

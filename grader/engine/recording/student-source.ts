@@ -28,7 +28,7 @@ export function readStudentSource(
   const givenFiles = folders.flatMap(({ root, given: { files = [] } = {} }) =>
     files.map((file) => path.join(root, file)),
   );
-  // `shims` is set only by `--like-node`, where every file that isn't a shim is the program's.
+  // `shims` is set only with `--like-node`. In that mode, all other files count as student code.
   const isShown = (file: string): boolean =>
     (shims
       ? !shims.includes(displayPath(file))

@@ -1,7 +1,7 @@
 /**
- * Helps to diagnose a *vacuous* run, one that never reached the situation that its scenario tests.
- * A rule (an invariant) that the scenario doesn't normally check may identify the underlying bug,
- * even if the rule belongs to a later step of the assignment. `rule.from` names the rule's step.
+ * Helps to diagnose a *vacuous* run, meaning that it never reached the situation under test.
+ * Checking more rules (invariants) than the scenario normally does may reveal the underlying bug.
+ * This includes rules from later steps of the assignment. `rule.from` is the rule's step.
  */
 import type { RunOutcome } from '../../kit/lab-kit.ts';
 import type { Rule } from '../../kit/monitor.ts';

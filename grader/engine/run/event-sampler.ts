@@ -1,4 +1,7 @@
-/** Samples windows of a very long run's events, to show what it loops on without rerunning it. */
+/**
+ * Periodically samples the events of a very long run, so that a report can show what the program
+ * keeps repeating without having to run it again.
+ */
 import {
   defaultMessageName,
   type Millis,
@@ -36,12 +39,12 @@ type Action = {
   readonly name: string;
   readonly node: NodeId;
   readonly to: NodeId;
-  /** Holds the stack as an Error, because formatting it is slow and few are ever read. */
+  /** Stored as an Error, because formatting a stack is slow and most stacks are never read. */
   readonly callSite: Error;
   readonly ms: Millis;
 };
 
-/** The node that repeats an action most often, a summary, and that action's last stack trace. */
+/** The node that repeats an action most often, with a summary and the action's latest stack. */
 export type BusiestNode = { readonly node: NodeId; readonly text: string; readonly stack: string };
 
 const nameMessage = (message: Plain): string =>

@@ -127,7 +127,8 @@ function citeChanges(run: FailedRun, { findStates, labels, lowerLayer }: Kit): P
     .filter(({ event }, i) => !occursAtAny([...run.violation.proof, ...latest.slice(0, i)], event))
     .slice(0, MAX_CHANGES);
   const citations = changes.map(toProof);
-  // For some state, also show the request behind a save, because the bug may be in its sender.
+  // If `showsTrigger` is set, also cite the request that caused the save, because the bug may be in
+  // the node that sent the request.
   const saved = changes.find(({ state }) => state.showsTrigger);
   const cause = saved?.event.type === 'durable' ? findTrigger(run.history, saved.event) : undefined;
   if (!cause || cause.forged || isReply(cause.message)) return citations;
@@ -172,7 +173,7 @@ export function addLastChanges(
     const citations = citeChanges({ violation, rule, history, proving: citedEvents }, kit);
     const proof = [...violation.proof, ...citations].toSorted((a, b) => a.at - b.at);
     const extended = { ...violation, proof };
-    // The citations now reach further back, so check again that no crash is involved.
+    // The added citations may be from before a crash, so recompute `isCrashFree`.
     return violation.isCrashFree ? markCrashFree(extended, rule, events) : extended;
   } catch {
     // A lab's formatters may throw on malformed data. The violation still stands.

@@ -50,7 +50,7 @@ export class PrintLog {
     this.#addedSize = 0;
   }
 
-  /** Returns the prints that fit, and empties the log. */
+  /** Returns the output that fits within the size limit, and empties the log. */
   take(): Print[] {
     const prints = this.list().map(({ print }) => print);
     [this.#entries, this.#count] = [[], 0];
@@ -58,7 +58,7 @@ export class PrintLog {
     return prints;
   }
 
-  /** The prints that fit. If any were dropped, the first one has `omittedCount`. */
+  /** Lists the entries within the size limit. If any were dropped, the first has `omittedCount`. */
   list(): Entry[] {
     this.#trim();
     const omittedCount = this.#count - this.#entries.length;

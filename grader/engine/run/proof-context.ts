@@ -18,8 +18,8 @@ const MAX_REACTION_TIME: Millis = 50;
 const MAX_PROOF_EVENTS = 5;
 
 /**
- * Tracks each node's last restart and last input (message or call). A violation's *proof*, the
- * events that it cites, shows that a rule was broken, but these preceding events often show why.
+ * Tracks each node's last restart and last input (message or call). These often explain why a rule
+ * was broken, so they're added to the events that the violation cites (its *proof*).
  */
 export class ProofContext {
   readonly #restarts = new Map<NodeId, EventOf<'start'>>();
@@ -32,13 +32,14 @@ export class ProofContext {
     else if (event.type === 'start' && event.life > 1) this.#restarts.set(event.node, event);
   }
 
-  /** Adds the violating node's last restart and last input to the proof, where they help. */
+  /** Adds the violating node's last restart and last input to the proof, if they're relevant. */
   addContext(violation: Violation, { labels }: Pick<LabKit, 'labels'>): Violation {
     const { node, at, proof } = violation;
     const [restart, input] = [this.#restarts.get(node), this.#lastInputs.get(node)];
     const context: Proof[] = [];
     const isRestartShown = proof.some((cited) => restart && isEventOfRow(cited, restart));
-    // Omit a restart that is older than the whole proof, if the proof already cites earlier events.
+    // Skip the restart if the proof already cites events leading up to the violation, and the
+    // restart happened before all of them.
     const isRestartOlder =
       proof.some((cited) => cited.at < at) && proof.every((cited) => cited.at > (restart?.at ?? 0));
     if (restart && !isRestartShown && !isRestartOlder && proof.length < MAX_PROOF_EVENTS)

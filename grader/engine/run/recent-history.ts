@@ -32,7 +32,7 @@ export class RecentHistory {
     if (this.#bytes > MAX_BYTES / 2) [this.#older, this.#newer, this.#bytes] = [this.#newer, [], 0];
   };
 
-  /** Makes the violation cite its likely causes too, and adds every cited event to `tail`. */
+  /** Adds likely causes to the violation's proof, and adds any missing cited events to `tail`. */
   addCauses({ run, tail }: RunWithTail, kit: LabKit): RunWithTail {
     if (!run.violation) return { run, tail };
     const events = [...this.#older, ...this.#newer];

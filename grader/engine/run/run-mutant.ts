@@ -6,7 +6,7 @@ import { UsageError } from '../base/usage-error.ts';
 import type { GradedScenario, Verdict } from '../grading/score.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** A scenario that a mutant doesn't pass, but in which it violates no rule. This isn't a kill. */
+/** A scenario that the mutant failed without violating a rule. This doesn't count as a kill. */
 export type InconclusiveResult = { readonly id: string; readonly verdict: Verdict };
 
 export type MutantResult = {
@@ -70,9 +70,9 @@ export async function runMutant(
 }
 
 export function compareWithDeclaration({ declaration, killers }: MutantResult): {
-  /** Every scenario that the declaration lists killed the mutant. */
+  /** Whether every scenario in `declaration.killers` killed the mutant. */
   killed: boolean;
-  /** The first of them reported the declared rule. */
+  /** Whether the first scenario in `declaration.killers` reported the expected rule. */
   matchesRule: boolean;
 } {
   const first = killers.find(({ id }) => id === declaration.killers[0]);

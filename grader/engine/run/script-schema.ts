@@ -124,7 +124,7 @@ const ActionSchema = z.discriminatedUnion('do', [
 ]) satisfies z.ZodType<ScriptAction>;
 
 const at = z.number().min(0);
-/** A step runs at time `at`, after a number of events (`after`) or during a named one (`on`). */
+/** A step runs at time `at`, either after a number of events (`after`) or on an event (`on`). */
 const StepSchema = z.union([
   z.object({ at, after: count, action: ActionSchema }),
   z.object({ at, on: z.string(), action: ActionSchema }),

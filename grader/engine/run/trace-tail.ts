@@ -8,8 +8,8 @@ import { shortenEvent } from './shorten-event.ts';
 function selectHashedFields(event: TraceEvent, fault: FaultKind | undefined): object {
   if (event.type === 'fault')
     return { ...event, kind: undefined, text: fault ? encodeFault(fault) : event.text };
-  // Hash only the error's name. Its message may be our wording, and its stack has paths and line
-  // numbers, all of which can change.
+  // Hash only the error's name. The message could be reworded in a later release, and the paths and
+  // line numbers in the stack can change too.
   if (event.type === 'bug') return { ...event, where: undefined, error: event.error.name };
   if (event.type === 'invoke') return { ...event, waitsSince: undefined };
   // Omit `think`, a scenario option that Lab 1 reports in its probe events.
@@ -33,7 +33,7 @@ export const byteSize = (data: unknown): number => pack(data, 'data').bytes;
 /** The size limits for a trace: per event on average, and in total. */
 const AVERAGE_EVENT_BYTES = 5000;
 const MAX_TRACE_BYTES = 20_000_000;
-/** How many characters of debug output to keep, per event that the trace keeps. */
+/** The budget for debug output, in characters per retained event. */
 const PRINT_ROOM = 500;
 
 /** How many events of a failing run a report keeps. */
@@ -84,7 +84,7 @@ export class TraceTail {
       this.#events = this.#events.slice(-this.#maxEvents);
   };
 
-  /** The kept events, limited by size as well as count, since a program can save large values. */
+  /** The retained events. Their total size is limited too, since saved values can be large. */
   get events(): TraceEvent[] {
     const recent = this.#events.slice(-this.#maxEvents);
     let bytesLeft = Math.min(MAX_TRACE_BYTES, this.#maxEvents * AVERAGE_EVENT_BYTES);
@@ -167,7 +167,8 @@ export class ReplayComparison {
     const hash = eventHash(event, event.type === 'fault' ? this.#faults.get(event.id) : undefined);
     const recorded = this.#recordedHashes[this.hashes.length];
     this.hashes.push(hash);
-    // Releases up to 1.4.0 hashed the text of an error, and that of a fault whose ID was reused.
+    // Also accept hashes from 1.4.0 and earlier. Those releases included an error's text in the
+    // hash, as well as a fault's text if the fault's ID was reused.
     const hashWithText = (): number =>
       event.type === 'bug' ? hashText(JSON.stringify(event)) : eventHash(event);
     if (this.#recordedHashes.length > 0 && recorded !== hash && recorded !== hashWithText())

@@ -7,8 +7,8 @@ export const readCourseVersion = (): string =>
     .version;
 
 /**
- * Warns that results may differ because the course version changed. Undefined if it hasn't.
- * @param saved the version that wrote the stored file, if the file says
+ * Returns a warning that results may differ, or undefined if the course version is unchanged.
+ * @param saved the version that wrote the stored file, if known
  */
 export function describeCourseChange(saved: string | undefined): string | undefined {
   const current = readCourseVersion();

@@ -9,7 +9,7 @@ function recordProgress(lab: Lab): void {
   const report = readLastReport(lab);
   if (!report || Object.hasOwn(report, 'course')) return; // Only later releases write `course`.
   const { scenarios, parts } = report;
-  // A single scenario or a single seed doesn't show what is complete.
+  // Ignore reports with only one scenario or one seed, which can't prove that a step is complete.
   if (scenarios.length < 2 || scenarios.every(({ seeds }) => seeds.asked < 2)) return;
   if (readStepRecord(lab.id).size === 0) recordSteps(lab.id, stepProgress(lab, scenarios));
   for (const { part, score } of parts) saveBestScore(lab.id + part, score);

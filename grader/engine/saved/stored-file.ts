@@ -7,7 +7,7 @@ import { renameWithRetry } from '../install/rename-with-retry.mjs';
 
 /** The message completes a sentence that starts with the file's name: "is not a report." */
 export class StoredFileError extends Error {
-  /** The file was written by a newer version of the course, which can still read it. */
+  /** Whether the file is unreadable only because a newer version of the course wrote it. */
   readonly isNewer: boolean;
 
   constructor(message: string, isNewer = false) {

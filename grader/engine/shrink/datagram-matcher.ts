@@ -11,10 +11,10 @@ const countOf = (name: DatagramName): number => Number(name.slice(name.lastIndex
 const DATAGRAM_EVENT = /^(\S+ )(\S+>\S+ .* \d+)( #\d+)?$/s;
 
 /**
- * Matches a run's datagrams with the previous run's while a *script* (a recorded run) is shrunk.
- * The script's faults refer to datagrams by name, but removing a call can change later names (for
- * example, the index in an AppendEntries). So this matches by link and send time instead: events
- * that don't depend on the removed call still happen at the same microsecond.
+ * Pairs each datagram with its counterpart in the previous run, for shrinking a *script* (a
+ * recorded run). Faults in the script refer to datagrams by name, but removing a call can change
+ * later names (for example, the index in an AppendEntries). We therefore match by link and send
+ * time, since events that don't depend on the removed call happen at the same microsecond.
  */
 export class DatagramMatcher {
   /** The datagrams sent in this run, under their new names. */

@@ -1,12 +1,13 @@
 /**
- * A shrinking pass. Steps and faults in a script (a recorded run) can be triggered by an event, and
- * then whatever causes that event can't be removed. For example, a call triggered by a node's third
- * restart needs all three restarts. Giving the call a fixed time lets the shrinker remove them.
+ * A shrinking pass that replaces event triggers with fixed times. If a step or fault in a script (a
+ * recorded run) waits for an event, the shrinker can't remove that event's causes. For example, a
+ * call triggered by a node's third restart needs all three restarts. Once the call has a fixed
+ * time, the restarts can be removed.
  */
 import type { Fault, Script, ScriptStep } from '#harness';
 import { ddmin, exclude } from './ddmin.ts';
 
-/** A step that waits for an event (its `on` field), or a fault that does (its `when` field). */
+/** A step or fault that waits for an event. Steps use the `on` field, and faults use `when`. */
 type Trigger =
   | { readonly kind: 'step'; readonly step: number }
   | { readonly kind: 'fault'; readonly step: number; readonly id: string; readonly at: number };

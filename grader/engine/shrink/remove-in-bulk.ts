@@ -1,7 +1,7 @@
 /**
  * A coarse first shrinking pass for long runs, where each candidate is expensive. It removes groups
- * of *pieces* (operations and faults) from a script (a recorded run). Unlike `ddmin`, it doesn't
- * restart after each success. A fault that targets a datagram keeps targeting the same one.
+ * of operations and faults from the recorded run. Unlike `ddmin`, it doesn't restart after each
+ * success. If a removal renames a datagram, that datagram's faults are updated to match.
  */
 import type { Script } from '#harness';
 import { DatagramMatcher, type SentDatagrams } from './datagram-matcher.ts';

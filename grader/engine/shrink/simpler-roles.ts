@@ -18,9 +18,10 @@ const withRoles = (script: Script, roles: NodeRoles): Script => ({
 });
 
 /**
- * Simplifies each node's *role* (its workload) in a script (a recorded run), as long as the same
- * rule is still violated. The lab proposes the candidates, because the roles must stay consistent.
- * @param tryCandidate runs a script and truncates it at the violation, or else returns undefined
+ * Simplifies each node's workload (its *role*) in a recorded run, as long as the same rule is still
+ * violated. The lab proposes the candidates, because the roles must stay consistent.
+ * @param tryCandidate runs a script and returns it truncated at the violation, or returns undefined
+ *   if the violation doesn't recur
  */
 export async function simplifyRoles(
   script: Script,

@@ -9,15 +9,15 @@ import { listScriptFaults, limitEvents, removePieces } from './script-pieces.ts'
 import type { ShrinkTrials } from './shrink-trials.ts';
 
 /**
- * Each test extends the run by its own length or by this much, whichever is more. This minimum is
- * longer than any rule's deadline.
+ * Each test doubles the run's duration, but extends it by at least this much, which is longer than
+ * any rule's deadline.
  */
 const MIN_EXTENSION: Millis = 30_000;
 /** A run that needs more events than this is inconclusive. */
 const MAX_RUN_EVENTS = 30_000;
-/** If shrinking stopped early, only a short run with at most this many faults is tested. */
+/** If shrinking stopped early, test only runs that are short and have at most this many faults. */
 const MAX_TESTED_FAULTS = 8;
-/** To drop one fault, we accept a run that is 50% longer plus this many events. */
+/** Removing a fault may lengthen the run by up to 50% plus this many events. */
 const EVENTS_PER_FAULT = 200;
 
 export type TestedScript = {

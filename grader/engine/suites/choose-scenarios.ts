@@ -9,7 +9,7 @@ export type SuiteEntry = {
   readonly file: string;
   /** The path of `file` as a report shows it. */
   readonly shownFile?: string;
-  /** Marks a built-in scenario in a suite that extends the course's. */
+  /** Set if this is a built-in scenario that a custom suite inherits from the course. */
   readonly isBuiltIn?: true;
   /** Marks a suite's own scenario, which students may not have. */
   readonly isCustom?: true;

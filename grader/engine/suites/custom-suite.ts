@@ -13,7 +13,7 @@ export type CustomSuite = {
   readonly entries: readonly SuiteEntry[];
   /** The path of the file with the suite's own rules (invariants to check), if it has one. */
   readonly rules?: string;
-  /** The rules that the rules file exports. `kit`, the lab's grading code, includes them. */
+  /** The rules exported by the rules file. They're already included in `kit`. */
   readonly customRules: RuleBook | undefined;
   readonly kit: LabKit;
 };

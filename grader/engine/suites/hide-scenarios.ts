@@ -10,7 +10,7 @@ export type HidingSuite = { readonly manifest: Pick<SuiteManifest, 'shows' | 'sh
 export const visibilityOf = ({ manifest }: HidingSuite, id: string): Visibility =>
   (Object.hasOwn(manifest.showsFor, id) && manifest.showsFor[id]) || manifest.shows;
 
-/** Removes the replay command, which needs the suite that students don't have. */
+/** Removes the replay command. Students can't run it, because they don't have the suite. */
 function withoutReplay(row: GradedScenario): GradedScenario {
   if (!row.failure) return row;
   const { replay: _, ...failure } = row.failure;
@@ -25,7 +25,7 @@ export function withSuiteFlag(row: GradedScenario, flag: string): GradedScenario
   return { ...row, failure: { ...failure, replay } };
 }
 
-/** Hides the failure's details. It lists the fields to keep, so any added later stay hidden. */
+/** Hides the failure's details. Uses an allowlist, so new fields are hidden by default. */
 function showVerdictOnly(row: GradedScenario): GradedScenario {
   const { id, part, steps, title, note, points, score, verdict, seeds } = row;
   const { digests, unclaimed, isEdited } = row;

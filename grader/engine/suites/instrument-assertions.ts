@@ -84,7 +84,7 @@ const isExpect = ({ name }: Call): boolean => name === 'expect' || name === 'exp
 const isAssertion = (call: Call): boolean =>
   isExpect(call) || /^(expect\.)?assert(\.|$)|^expect\.(fail|unreachable)$/.test(call.name);
 
-/** Whether an assertion such as `assert.fail()` or `assert(false)` is meant not to be reached. */
+/** Whether an assertion marks unreachable code, like `assert.fail()` or `assert(false)`. */
 function isTripwire({
   name,
   node: {
@@ -129,8 +129,9 @@ function nameFunction(node: AnyNode): string {
 }
 
 /**
- * Finds the nodes that contain an assertion or use a helper that does. Helpers are matched by name.
- * An open-ended loop is taken for background work, which needn't finish.
+ * Finds the AST nodes that contain an assertion, either directly or through a helper function.
+ * Helpers are matched by name. An unbounded loop is assumed to be a background task, which doesn't
+ * have to finish.
  */
 function findAssertingNodes(calls: readonly Call[]): Set<AnyNode> {
   const [nodes, helpers] = [new Set<AnyNode>(), new Set<string>()];
@@ -152,7 +153,7 @@ function findAssertingNodes(calls: readonly Call[]): Set<AnyNode> {
   return nodes;
 }
 
-/** Whether a call's promise may be dropped. `void` says that this is intended. */
+/** Whether a call's promise might never be awaited. Calls marked with `void` are exempt. */
 function mayBeUnawaited({ parents }: Call): boolean {
   if (parents.some((node) => node.type === 'UnaryExpression' && node.operator === 'void'))
     return false;
