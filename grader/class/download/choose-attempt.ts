@@ -82,7 +82,8 @@ function compareAttempts(
   if (one.lastRun === 0 || other.lastRun === 0) return byRun;
   if (isPlain)
     return findCommonSign(byRun, one.modified - other.modified, compareNames(a, b)) || decided;
-  // An emailed submission may be newer than a platform download that was graded after it.
+  // Run order is unreliable if the later attempt came from a platform and the earlier one came from
+  // elsewhere. For example, an emailed fix may be graded before an older platform download.
   const isOrdered = isSamePlatform || !(byRun > 0 ? a : b).sender.platform;
   return (isOrdered ? byRun : 0) || decided;
 }

@@ -12,7 +12,7 @@ export type DownloadSearch = {
   readonly findRow: ((name: string) => number | undefined) | undefined;
   /** Lists the contents of a folder or archive. Returns an empty list if it can't be read. */
   readonly open: (item: Item, budget: UploadBudget) => Promise<readonly Item[]>;
-  /** Whether to skip the item because this command uses it or the instructor excluded it. */
+  /** Whether to skip an item: one of the command's own files, or one the instructor excluded. */
   readonly isLeftOut: (item: Item) => boolean;
 };
 
@@ -20,7 +20,10 @@ export type DownloadSearch = {
 export type SubmissionFolder = {
   readonly name: string;
   readonly items: readonly Item[];
-  /** A combined budget for everything in one archive, which could be a single student's upload. */
+  /**
+   * A work limit shared by everything in one archive. The archive may look like many submissions
+   * but really be a single student's upload.
+   */
   readonly shared?: UploadBudget | undefined;
   /** The items that exceeded their budget while being searched for nested submissions. */
   readonly spent?: ReadonlyMap<Item, UploadBudget>;
@@ -100,8 +103,8 @@ class Finder {
   }
 
   /**
-   * Opens a lone folder or archive that wraps the submissions. With no roster, only its location or
-   * name distinguishes it from a student's folder.
+   * If `items` has a single folder or archive that wraps all the submissions, opens that wrapper.
+   * Without a roster, we can tell a wrapper from a student's folder only by its location or name.
    */
   async #openWrapper(items: readonly Item[], level: number): Promise<SubmissionFolder | undefined> {
     const [only, other] = items.filter(canHoldFiles);
@@ -135,8 +138,9 @@ class Finder {
     whole?: UploadBudget,
   ): Promise<SubmissionFolder[]> {
     const items = this.#listRelevant(folder.items);
-    // Next to known submissions, a folder needs two roster matches to count as a wrapper. With only
-    // one, it could be the submission of someone who isn't on the roster.
+    // If this folder already holds submissions, search a subfolder for more only if its contents
+    // match two students on the roster. A subfolder with just one match could be the submission of
+    // someone who isn't on the roster.
     const enough = items.some((item) => this.#isStudentSubmission(item)) ? 2 : least;
     const [inner, opened] = [[] as SubmissionFolder[], new Set<Item>()];
     const spent = new Map<Item, UploadBudget>();

@@ -6,7 +6,7 @@ const simplify = (word: string): string => word.toLowerCase().normalize().replac
 
 let months: ReadonlyMap<string, number> | undefined;
 
-/** Maps long and short month names, in the form used in dates, to month numbers. */
+/** Maps full and abbreviated month names, as they appear in dates, to month numbers. */
 function listMonths(): Map<string, number> {
   const formats = LANGUAGES.flatMap((language) =>
     (['long', 'short'] as const).map(
@@ -63,7 +63,8 @@ function findDay(text: string): Day | undefined {
   if (short) return readShortDay(short);
   const [, before = '', named, after = ''] = WITH_NAME.exec(text) ?? [];
   const known = (months ??= listMonths());
-  // Take the last match, because the weekday comes first and Spanish `mar` also means Tuesday.
+  // Use the last word that looks like a month, since an earlier word may be the weekday. In
+  // Spanish, `mar` is short for both March and Tuesday.
   const word = before.match(/\p{L}+/gu)?.findLast((one) => known.has(simplify(one))) ?? '';
   const [number, other] = before.match(/\d+/g) ?? [];
   const found = known.get(simplify(word));

@@ -108,7 +108,8 @@ export function parsePlatformName(name: string): ParsedName | undefined {
   if (name.length > MAX_NAME_LENGTH || BLACKBOARD_DOWNLOAD.test(name)) return undefined;
   const readings = [parseMoodle, parseBlackboard, parseBrightspace].flatMap((p) => p(name) ?? []);
   const [first] = readings.toSorted((a, b) => a.attempt.length - b.attempt.length);
-  // Canvas's pattern matches many names, so it takes priority only if the file ID is long.
+  // Canvas's pattern also matches many unrelated names. Prefer it to the other platforms' patterns
+  // only if the file ID has at least four digits.
   const canvas = parseCanvas(name);
   const isCanvas = /^[^_ ]*_(LATE_)?\d+_\d{4,}_(?!assignsubmission_)/.test(name);
   return isCanvas ? (canvas ?? first) : (first ?? canvas);

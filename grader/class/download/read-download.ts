@@ -97,8 +97,8 @@ function restoreNames(parts: readonly NamedItem[]): Item[] {
 }
 
 /**
- * Sets the modification time of an item and its contents. In a platform's download, the original
- * times only show when the files were unpacked.
+ * Overrides the modification time of an item and its contents. The real times in a platform's
+ * download are useless, because they record when the files were unpacked.
  */
 const withTime = (item: Item, modified: number): Item => ({
   ...item,
@@ -194,8 +194,8 @@ function explainOther(named: NamedItem, options: DownloadOptions): OtherFile | u
 }
 
 /**
- * Reads Gradescope's metadata. In a nested archive, a student may have supplied that file, so an
- * error there must not stop the command.
+ * Reads Gradescope's metadata file. Errors aren't fatal if the file is in a nested archive, because
+ * a student may have uploaded it.
  */
 async function readList({ items, shared }: SubmissionFolder, download: Download) {
   const file = items.find(isGradescopeList);
@@ -248,7 +248,10 @@ function makeNamesDistinct(attempts: readonly Attempt[]): Attempt[] {
   });
 }
 
-/** Numbers duplicate names, because grades are saved by name. The newest attempt keeps its name. */
+/**
+ * Appends a number to duplicate names, because grades are saved by name. The newest attempt keeps
+ * the original name.
+ */
 function numberDuplicates(attempts: readonly Attempt[]): Attempt[] {
   const counts = new Map<string, number>();
   return attempts
@@ -293,7 +296,7 @@ export async function readDownload(file: string, options: DownloadOptions): Prom
       { name: top.name, items },
       {
         findRow: options.findRow,
-        // An unreadable item is treated as a submission, and is later rejected with the reason.
+        // Treat an unreadable item as a submission, so that the error is reported when it's read.
         open: (item, budget) => openLarge(item, opened, budget).catch(() => []),
         isLeftOut: ({ path: shown, file: own = '' }) =>
           Boolean(options.ownFiles?.includes(own) || options.isIgnored?.(shown)),

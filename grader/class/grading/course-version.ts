@@ -29,7 +29,7 @@ function listSources(folder: string): string[] {
   });
 }
 
-/** Lists the files that the version covers, relative to the course's root. */
+/** Lists the files included in the version hash, relative to the course's root. */
 export function listCourseFiles(): string[] {
   const given = LABS.flatMap((lab) => lab.given.map((file) => `labs/${lab.folder}/${file}`));
   return [...FOLDERS.flatMap(listSources), ...given].toSorted();

@@ -15,7 +15,7 @@ import { listCourseFiles, readCourseVersion } from './course-version.ts';
 import { FileGuard, hashFile } from './file-guard.ts';
 
 export type GradingInputs = {
-  /** The course version of every result that is computed inside `guard.run`. */
+  /** The course's version hash. It's valid for any result computed inside `guard.run`. */
   readonly version: string;
   readonly suite: CustomSuite | undefined;
   readonly guard: FileGuard;
@@ -31,13 +31,13 @@ const inRoot = (file: string): string => path.join(ROOT, file);
 
 function wasTouchedSinceLoad(file: string): boolean {
   const { ctimeMs } = fs.statSync(file);
-  // A time in the future comes from a different clock, such as a file server's.
+  // Ignore timestamps in the future, which can be caused by clock skew on a file server.
   return ctimeMs > LOAD_STARTED_AT && ctimeMs <= Date.now();
 }
 
 /**
- * Whether the grader is running from a bundle, which loads all its code at once. Otherwise, an
- * import could pick up an edit that is later undone, so we also compare modification times.
+ * Whether the grader is running from a bundle, which loads all its code at once. Without a bundle,
+ * a file could be edited, imported and then restored, so we also compare modification times.
  */
 const IS_BUNDLED = import.meta.url.endsWith('.mjs');
 
@@ -50,7 +50,7 @@ function identifyUntouchedFiles(): Map<string, string> {
     const contents = files.map((file) => [file, identifyContent(file)] as const);
     return new Map(contents.filter(([file]) => !wasTouchedSinceLoad(file)));
   } catch {
-    // `loadGradingInputs` reports a file that is missing or unreadable.
+    // Ignore the error. `loadGradingInputs` will report the missing or unreadable file.
     return new Map();
   }
 }
@@ -75,9 +75,9 @@ function assertUnchangedSinceLoad(files: readonly string[]): void {
 }
 
 /**
- * @param labIds the labs to load now. Loading one later could read a different version, and needs
- * the TypeScript loader's own bundler, which can't be restarted if it dies.
- * @param earlier a suite to use. It's loaded again, because it may have been edited since.
+ * @param labIds the labs to load up front. Loading them lazily could pick up edited files. It would
+ *   also rely on the TypeScript loader's bundler, which can't be restarted after a crash.
+ * @param earlier a previously loaded suite, which is reloaded in case it has been edited
  * @throws GraderFault, UsageError
  */
 export async function loadGradingInputs(

@@ -36,7 +36,8 @@ export class JobScheduler {
   async runShared<T>(work: (share: HostShare) => Promise<T>): Promise<T> {
     while (this.#exclusive) await this.#exclusive;
     const share: HostShare = { hosts: 1 };
-    // Deferred, so that submissions that start together are all counted before any starts a host.
+    // Defer `work` to a microtask. If several submissions start together, this lets us divide the
+    // cores among all of them before any host process is spawned.
     const result = Promise.resolve(share).then(work);
     this.#running.set(share, result);
     this.#divideCores();

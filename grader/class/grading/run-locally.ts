@@ -16,7 +16,7 @@ export const runLocally =
     const scheduler = new JobScheduler(jobs);
     const labIds = suite ? [] : tasks.map(({ job }) => job.lab);
     const load = (): Promise<GradingInputs> => loadGradingInputs(labIds, suite);
-    // Retry once, because loading also fails if a file is only touched, without being changed.
+    // Retry once, because even a harmless `touch` of a course file can make loading fail.
     const inputs = await load().catch(load).catch(toError);
     async function attempt(
       { job }: ClassTask,

@@ -21,7 +21,10 @@ export type KillTestOutcome = {
 
 const STUDENTS = 30;
 const NEAR_MS = 50;
-/** The longest delay before a random kill. It includes startup, so some kills precede any grade. */
+/**
+ * The maximum delay before a random kill. It's measured from process launch, so some kills happen
+ * before the first grade is saved.
+ */
 const MAX_LIFE_MS = 900;
 
 const childSource = (): string => {

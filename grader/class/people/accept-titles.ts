@@ -12,15 +12,15 @@ const WORD = /[\p{L}\p{N}.+-]+@[\p{L}\p{N}.-]+|[\p{L}\p{M}\p{N}]+/gu;
 const GROUP = /\d|team|group|grup|groep|equip/;
 
 /**
- * How many unrecognized names to tolerate in each position of a file name. We assume that a
- * position holds student names, unless the unrecognized ones exceed this count and are a majority.
+ * Thresholds for deciding that a part of the file name holds titles rather than student names. The
+ * number of unrecognized values in that part must exceed the threshold, and must be a majority.
  */
 const THRESHOLDS = { Canvas: 1, before: 2, after: 0 };
 type WordsByPosition = Partial<Record<keyof typeof THRESHOLDS, string[]>>;
 
 /**
- * Splits a file name into the words before and after the ID. On platforms other than Canvas, those
- * words are always a person's name, so this returns nothing for them.
+ * Splits a file name into the words before and after the ID. Returns an empty object for platforms
+ * other than Canvas, because they always put a person's name next to the ID.
  */
 function splitAtId(people: People, { platform, text }: Sender): WordsByPosition {
   if (platform) return platform === 'Canvas' ? { Canvas: splitPlainWords(text) } : {};

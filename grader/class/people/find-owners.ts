@@ -36,7 +36,7 @@ export type Owner = {
   readonly warnings: readonly string[];
 };
 
-/** An attempt that matches no single student on the roster. An ambiguous one isn't graded. */
+/** An attempt that couldn't be matched to the roster. Ambiguous attempts aren't graded. */
 export type MatchProblem = {
   readonly attempt: Attempt;
   readonly kind: 'ambiguous' | 'unknown';
@@ -179,7 +179,10 @@ function assignByRoster(
   );
 }
 
-/** Applies any decision that names this submission, or the student who uploaded it for a team. */
+/**
+ * Applies the instructor's decision for this attempt, if there is one. A decision can refer to the
+ * submission's name, or to the student who uploaded it for a team.
+ */
 function applyDecision(
   assigned: AssignedAttempt,
   { people, decisions, history }: Sources,

@@ -9,7 +9,7 @@ export type Match = {
   readonly foreign?: readonly string[];
 } & (
   | {
-      /** Matched a team or a single student, who may be listed on the roster twice. */
+      /** The match succeeded. `rows` has several entries for a team or a student listed twice. */
       readonly kind: 'found';
       readonly rows: readonly number[];
       readonly isByName?: boolean;
@@ -81,7 +81,7 @@ function findSpans(people: People, text: string, words: readonly RegExpExecArray
       const id = text.slice(first.index, last.index + last[0].length);
       // A short number is a copy number or lab number, not an ID.
       const all = /^\d{1,2}$/.test(id) ? [] : people.findId(id);
-      // Prefer GitHub usernames, since one may be the same as a different student's login.
+      // Prefer GitHub usernames, since one student's username may be another student's login.
       const accounts = all.filter(({ column }) => github.includes(column));
       const hits = accounts.length > 0 ? accounts : all;
       if (hits.length === 0) return [];
@@ -151,9 +151,9 @@ const GENERIC_WORD =
 const dropVowels = (word: string): string => word.replaceAll(/[aeiouyø]/g, '');
 
 /**
- * Marks an ID match as ambiguous if most words next to the ID don't fit that student, even if they
- * match nobody else. Half of a name may differ, because it may have changed or be spelled
- * differently.
+ * Marks an ID match as ambiguous if most of the words next to the ID don't resemble the student's
+ * name or login. The words don't have to match a different student. Up to half of them may differ,
+ * to allow for name changes and alternative spellings.
  */
 export function checkAdjacentWords(people: People, words: readonly string[], match: Match): Match {
   if (match.kind !== 'found' || people.findName(words).some(({ row }) => match.rows.includes(row)))
@@ -170,7 +170,8 @@ export function checkAdjacentWords(people: People, words: readonly string[], mat
         dropVowels(one) === dropVowels(word) ||
         (one.length > 2 && word.includes(one.slice(0, 4))),
     );
-  // A word can only conflict with comparable roster data: a login, or a name in the same script.
+  // Skip words that we have nothing to compare with. Words with digits are compared with logins,
+  // and other words with names in the same writing system.
   const canCompare = (word: string): boolean =>
     /\d/.test(word)
       ? logins.length > 0

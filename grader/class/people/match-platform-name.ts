@@ -25,13 +25,17 @@ export function findNamedRows(people: People, name: string): NamedRows {
   const isInOrder = (hit: NameHit): boolean => plain(hit.words).join('') === plain(words).join('');
   const all = hits.filter(isInOrder);
   const withAccents = all.filter((hit) => hit.words.join(' ') === words.join(' '));
-  // Accents break ties only if the name has some, because the platform may have stripped them.
+  // Use accents as a tiebreaker, but only if the submitted name has accents. If it has none, the
+  // platform may have stripped them.
   const hasAccents = plain(words).join(' ') !== words.join(' ');
   const inOrder = listRows(hasAccents && withAccents.length > 0 ? withAccents : all);
   return { inOrder, reordered: listRows(hits.filter((hit) => !isInOrder(hit))) };
 }
 
-/** How many of the download's names match the roster only as written, or only when reordered. */
+/**
+ * Evidence for the platform's name order: how many names in the download match the roster only as
+ * written, and how many match only after their words are reordered.
+ */
 export type NameOrder = { readonly inOrder: number; readonly reordered: number };
 
 /**
@@ -75,7 +79,10 @@ function matchLabel(people: People, { platform, text }: Sender, order: NameOrder
   return matchWholeName(people, text.split(' - ').at(-1) ?? '', order);
 }
 
-/** Matches by the platform's user ID, for a roster that lists it. The name must not conflict. */
+/**
+ * Looks up the platform's user ID in the roster. The match is ambiguous if the submitter's name
+ * conflicts with that roster row.
+ */
 function matchPlatformId(people: People, sender: Sender, label: Match): Match {
   const { platform, number = '' } = sender;
   const { Canvas } = people.roster.columns;

@@ -63,7 +63,7 @@ function matchTeamName(people: People, name: string): Match | undefined {
   return /\p{L}/u.test(bare) && bare.length > 1 ? matchGroup(people, bare) : undefined;
 }
 
-/** Don't suggest candidates based on a name that more than this many students share. */
+/** If more than this many students share a name, don't suggest them as candidates. */
 const MAX_HINTS = 3;
 
 function findHints(people: People, { sender }: AuthorDetails): number[] {
@@ -126,7 +126,7 @@ function matchAll(people: People, attempts: readonly AuthorDetails[]): Match[] {
   return acceptTitles(people, senders, matches);
 }
 
-/** Marks a match by name as ambiguous if a different platform user matched the same roster row. */
+/** Marks a name-based match as ambiguous if two platform accounts matched the same roster row. */
 function separateUsers(attempts: readonly AuthorDetails[], matches: readonly Match[]): Match[] {
   const senders = new Map<number, Sender[]>();
   for (const [i, { sender }] of attempts.entries())

@@ -16,7 +16,7 @@ export type IdHit = {
   readonly isMailbox?: true;
 };
 
-/** A row, and the words of its name, first name first. */
+/** A matching roster row and the student's name, split into words (given name first). */
 export type NameHit = { readonly row: number; readonly words: readonly string[] };
 
 export function addTo<K, V>(map: Map<K, V[]>, key: K, value: V): void {

@@ -76,7 +76,7 @@ function findNames(columns: readonly Column[]): Column[][] {
   const [first, last] = [find(FIRST_NAME), find(LAST_NAME)];
   const whole = columns.filter(({ name }) => NAME.test(name));
   if (first && last) return [[first, last], ...whole.map((one) => [one])];
-  // If there is a first name column, "Name" means the last name, and vice versa.
+  // A "Name" column holds last names if there is also a "First name" column, and vice versa.
   const [other] = whole;
   if (other && (first ?? last))
     return [[first ?? other, last ?? other], ...(hasSeveralWords(other) ? [[other]] : [])];

@@ -12,7 +12,7 @@ export const Person = z.object({
   ids: z.record(z.string(), z.string()),
   /** The remaining cells, used to distinguish students with the same name. */
   others: z.record(z.string(), z.string()),
-  /** Tells identical rows apart: this row's index among them. */
+  /** A sequence number that distinguishes otherwise identical rows. */
   twin: z.string(),
 });
 export type Person = z.infer<typeof Person>;
@@ -31,7 +31,8 @@ export function describePeople(rows: readonly Cells[], layout: Layout): Person[]
   });
   for (const twins of equals.values())
     for (const [i, one] of twins.entries())
-      // Include the count: without IDs, identical rows can't be paired if one is added or removed.
+      // For rows without IDs, include the number of duplicates. If that number changes, we can't
+      // tell which row was added or removed, so none of them should match.
       one.twin = Object.keys(one.ids).length > 0 ? `${i}` : `${i}/${twins.length}`;
   return people;
 }
@@ -51,7 +52,10 @@ export const countConflicts = (one: Cells, other: Cells): number =>
 const hasNoConflict = (one: Person, other: Person): boolean =>
   countConflicts(one.ids, other.ids) === 0;
 
-/** Whether two people match in more details than they differ in, so a name or ID can change. */
+/**
+ * Whether two people have more matching details than conflicting ones. This lets us recognize a
+ * student whose name or ID has changed.
+ */
 function isMostlyEqual(one: Person, other: Person): boolean {
   const ids = Object.values(other.ids);
   const shared = new Set(Object.values(one.ids).filter((id) => ids.includes(id))).size;

@@ -11,7 +11,10 @@ export function findGroupLabel({ sender }: Attempt): string | undefined {
   return parts.length > 1 ? parts.slice(0, -1).join(' - ') : undefined;
 }
 
-/** Returns a lookup for the teams that include all the given students, ignoring subteams. */
+/**
+ * Returns a function that finds the teams containing all the given students. A team is omitted if
+ * it's a subset of another team.
+ */
 export function createTeamFinder(teams: readonly (readonly StudentKey[])[]) {
   const distinct = new Map(
     teams.map((team) => [JSON.stringify([...new Set(team)].toSorted()), new Set(team)]),

@@ -171,8 +171,9 @@ export const RETRY_MS = 1000;
 const MAX_STALLED_COUNT = 10;
 
 /**
- * A job is reassigned once its 30 s lock has expired and two checks have found it stalled. With
- * BullMQ's default interval of 30 s, that could take longer than our target of one minute.
+ * How often to check for stalled jobs. A job is reassigned once its 30 s lock has expired and two
+ * checks have found it stalled. With BullMQ's default interval of 30 s, reassignment could take
+ * longer than our target of one minute.
  */
 const STALLED_CHECK_MS = 10_000;
 

@@ -64,7 +64,8 @@ export class RetryingQueue {
     request: (queue: Queue) => Promise<T>,
   ): Promise<{ answer: T; why?: never } | { answer?: never; why: string }> {
     let timer: AwakeTimer | undefined;
-    // Keep the process alive. The timeout alone doesn't, and the driver may have no open socket.
+    // Stop Node from exiting while we wait. The timeout's timer doesn't keep the event loop alive,
+    // and the driver may have no open socket.
     const alive = setInterval(() => {}, this.#requestTimeoutMs);
     try {
       const { queue } = (this.#connection ??= this.#open());

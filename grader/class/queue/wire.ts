@@ -12,12 +12,12 @@ export const readSecret = (): string => process.env[SECRET_VARIABLE] ?? '';
 /** Identifies a message. These fields are signed too, to prevent replay for a different job. */
 export type Address = {
   readonly kind: 'job' | 'result';
-  /** The course version, which names the queue. */
+  /** The course version, which determines the queue's name. */
   readonly course: string;
   readonly id: string;
 };
 
-/** A message has the wrong signature, or lacks one. */
+/** Thrown when a message's signature is missing or invalid. */
 export class SignatureError extends Error {}
 
 /** A worker's reply to a job with a bad signature. It's unsigned, so it can't carry a grade. */

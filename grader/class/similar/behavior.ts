@@ -24,7 +24,7 @@ export function readBehavior(events: readonly TraceEvent[]): string[] {
   });
 }
 
-/** Runs with fewer messages are skipped, because even unrelated programs look alike in them. */
+/** The minimum number of messages in a run. In shorter runs, unrelated programs look alike. */
 const MIN_MESSAGES = 12;
 
 /** The messages that a submission sent, by scenario ID. */

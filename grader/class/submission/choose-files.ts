@@ -154,7 +154,7 @@ async function readFound({ name, items }: FoundFile, budget: UploadBudget): Prom
   return [...texts].join('');
 }
 
-/** Warns about ignored copies of the assignment's files, since one may contain the real work. */
+/** Warns about ignored duplicates such as `client (1).ts`, which may contain the real work. */
 function describeCopies(lab: Lab, top: readonly Item[], used: ReadonlySet<Item>): string[] {
   const { written } = listLabFiles(lab);
   return top

@@ -37,7 +37,7 @@ export type SearchResult = {
 
 type Place = Pick<LabFolder, 'path' | 'archive' | 'depth'> & {
   readonly name: string;
-  /** The lab whose folder we are inside. Files here can't belong to a different lab. */
+  /** The lab whose folder is being searched. Files inside it can't belong to a different lab. */
   readonly within?: Lab | undefined;
 };
 
@@ -45,7 +45,10 @@ const STUDENT_FILES = new Map(LABS.map((lab) => [lab, listLabFiles(lab).written]
 
 const ALL_STUDENT_FILES = new Set([...STUDENT_FILES.values()].flat());
 
-/** Filters for files that belong to any lab, so that most folders can skip the per-lab checks. */
+/**
+ * Returns the files whose names are used by any lab. Most folders have no such files, which lets us
+ * skip the per-lab checks.
+ */
 const listLabsFiles = (items: readonly Item[]): Item[] =>
   items.filter(
     ({ name, kind }) => kind !== 'folder' && ALL_STUDENT_FILES.has(findOriginalName(name)),
@@ -89,9 +92,9 @@ async function hasFunction(item: Item, name: string, budget: UploadBudget): Prom
 }
 
 /**
- * Identifies the lab for files outside a standard lab folder. Names alone can mislead: a Raft may
- * have a `consensus.ts`, and a Lab 7 store may have a `raft.ts`. In such cases, this also checks
- * the files' contents.
+ * Identifies the lab for files outside a standard lab folder. File names can be misleading: a Raft
+ * submission may have a `consensus.ts`, and a Lab 7 submission may have a `raft.ts`. For such
+ * names, we also check the files' contents.
  */
 async function identifyLab(
   items: readonly Item[],

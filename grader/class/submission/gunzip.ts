@@ -1,4 +1,7 @@
-/** A streaming gzip decoder. Node's own fails on the trailing bytes that some mail programs add. */
+/**
+ * A streaming gzip decoder. Node's built-in decoder fails on the trailing bytes that some mail
+ * programs add.
+ */
 import { crc32, createInflateRaw } from 'node:zlib';
 import { ENTRIES_PER_ARCHIVE } from './limits.ts';
 import type { UploadBudget } from './upload-budget.ts';

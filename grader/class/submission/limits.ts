@@ -9,7 +9,7 @@ export const MAX_LAB_BYTES = 5_000_000;
 export const MAX_ARCHIVE_BYTES = 200_000_000;
 /** Bytes read or unpacked per submission. A tar is unpacked in full, but a zip only as needed. */
 export const MAX_UNPACKED_BYTES = 500_000_000;
-/** The most entries that a submission's archives may list, and the most that may be searched. */
+/** The per-submission limit on archive entries. Also limits how many entries are searched. */
 export const MAX_ENTRIES = 200_000;
 /** Opening an archive or a source file takes about as long as listing this many entries. */
 export const ENTRIES_PER_ARCHIVE = 40;
@@ -17,7 +17,7 @@ export const ENTRIES_PER_ARCHIVE = 40;
 export const ENTRIES_PER_IMPORT = 10;
 /** The most archives to open per submission. An archive can even contain itself. */
 export const MAX_ARCHIVES = 20;
-/** The most folders in a submission that may contain the same lab, since each one is read. */
+/** The maximum number of copies of a lab in one submission. Every copy has to be read. */
 export const MAX_LAB_FOLDERS = 50;
 export const MAX_DEPTH = 32;
 
@@ -26,9 +26,11 @@ export const MAX_DOWNLOAD_BYTES = 20_000_000_000;
 export const MAX_SUBMISSIONS = 20_000;
 /** The budget for opening the download, as a multiple of one submission's budget. */
 export const DOWNLOAD_BUDGETS = 5;
-/** How many single-submission budgets the submissions in a nested archive may use in total. */
+/** The total budget for a nested archive, as a multiple of one submission's budget. */
 export const SHARED_BUDGETS = 10;
-/** A nested archive gets one extra single-submission budget per this many bytes of its size. */
+/**
+ * A nested archive's budget grows with its size, by one submission's budget per this many bytes.
+ */
 export const BYTES_PER_SHARED_BUDGET = 1_000_000;
 
 /** Limits on a roster or decisions file. */

@@ -107,7 +107,10 @@ function findBestCandidates(programs: readonly Program[]): Program[] {
 const isSame = (a: Program, b: Program): boolean =>
   a.refused === b.refused && JSON.stringify(a.files) === JSON.stringify(b.files);
 
-/** Identifies a program by one of its files, because its folder may be the unnamed root. */
+/**
+ * Formats a program's location as the path of its first file. The folder's path would be empty for
+ * a program at the submission's root.
+ */
 const showProgram = ({ items, path }: Program): string => quote(items[0]?.path ?? path);
 
 function chooseProgram(programs: readonly Program[]): SubmittedLab[] {

@@ -38,7 +38,7 @@ export async function listTar(
 ): Promise<ArchiveEntry[]> {
   const entries: ArchiveEntry[] = [];
   const files = new Map<string, ArchiveEntry>();
-  /** Files are charged to the budget by their declared size, so a huge one is never unpacked. */
+  /** Charge for each file's declared size up front, to reject huge files before unpacking them. */
   let [paid, unpacked, announced] = [isGzip(bytes) ? 0 : bytes.length, 0, 0];
   const pay = (): void => {
     const due = Math.max(paid, unpacked, announced);

@@ -75,7 +75,10 @@ async function unpack(zip: yauzl.ZipFile, entry: yauzl.Entry, shown: string): Pr
   throw refuse(shown, 'is damaged: a file in it is not what its list says');
 }
 
-/** Copies only the fields needed to unpack an entry. Its buffers would take far more memory. */
+/**
+ * Copies only the fields needed to unpack an entry. Keeping the original entry would retain its
+ * buffers, which use far more memory.
+ */
 function copyMetadata(entry: yauzl.Entry): yauzl.Entry {
   const metadata = new yauzl.Entry();
   metadata.generalPurposeBitFlag = entry.generalPurposeBitFlag;

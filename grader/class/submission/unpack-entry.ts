@@ -24,7 +24,10 @@ export type UnpackedEntry = {
   readonly remarks: readonly string[];
 };
 
-/** Saves a permanent copy, because reports cite its lines and saved failures are replayed on it. */
+/**
+ * Saves a permanent copy of the submission. Reports refer to lines in these files, and replaying a
+ * saved failure needs the code.
+ */
 function keepCopy(labs: FilesByLab): string {
   const name = createHash('sha256').update(JSON.stringify(labs)).digest('hex').slice(0, 8);
   const top = path.join(GRADES_FOLDER, 'submissions', name);
@@ -37,7 +40,10 @@ function keepCopy(labs: FilesByLab): string {
   }
 }
 
-/** Opens a submission. For a lab's folder, includes sibling folders of the labs it depends on. */
+/**
+ * Opens a submission. If `file` is a single lab's folder, also looks next to that folder for the
+ * lab's dependencies.
+ */
 function openSubmission(
   lab: Lab,
   file: string,

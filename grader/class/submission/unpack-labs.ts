@@ -7,7 +7,8 @@ import { LABS } from '../../labs/index.ts';
 import type { FilesByLab } from './choose-files.ts';
 
 /**
- * Returns each submitted file's text by its path below `top`, which is laid out like a clone.
+ * Maps each submitted file's destination path to its contents. Files go in `top/labs/`, with the
+ * same layout as in the course repository.
  * @throws if a file would be outside its lab's folder
  */
 export function placeLabs(top: string, labs: FilesByLab): Map<string, string> {

@@ -2,7 +2,7 @@
 import { formatLimit, quote, RefusedError, type Item } from './items.ts';
 import { MAX_DEPTH, MAX_ENTRIES, MAX_UNPACKED_BYTES } from './limits.ts';
 
-/** Rejects the whole submission, not just the file that was being read. */
+/** Thrown when a limit is exceeded. The whole submission is rejected, not just the current file. */
 export class OverBudgetError extends RefusedError {}
 
 const LIMITS = {

@@ -12,7 +12,10 @@ import { UsageError } from '../../engine/base/usage-error.ts';
 import { explainFailedWrite, type ClassFiles } from './class-files.ts';
 
 const HEARTBEAT_MS = 500;
-/** A lock expires after this long without a heartbeat. If its holder resumes, that run aborts. */
+/**
+ * A lock expires after this long without a heartbeat. A suspended run that loses its lock this way
+ * aborts when it resumes.
+ */
 const EXPIRY_MS = 30_000;
 const POLL_MS = 100;
 
@@ -47,7 +50,7 @@ async function isAlive(claim: Claim): Promise<boolean> {
   const first = readHeartbeat() ?? 0;
   const expiry = Math.min(first, Date.now()) + EXPIRY_MS;
   while (Date.now() < expiry && !hasExited(claim)) {
-    // The random pause separates two runs that started at the same moment.
+    // Add jitter, so that two runs that started together don't stay in lockstep.
     await sleep(POLL_MS * (1 + Math.random()));
     const heartbeat = readHeartbeat();
     if (heartbeat !== first) return heartbeat !== undefined;

@@ -6,7 +6,7 @@ const PAUSE_FACTOR = 20;
 /** The delays between retries. Virus scanners and backup tools lock files only briefly. */
 const RETRY_PAUSES_MS = [100, 400, 1500];
 
-/** Throttles writes to a file, so that frequent updates take only a fixed share of the time. */
+/** Throttles writes to a file, to limit the fraction of time spent writing. */
 export class ThrottledWriter {
   readonly #write: () => void;
   #nextAt = 0;

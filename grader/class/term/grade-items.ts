@@ -25,7 +25,7 @@ export type GradeItem = Pick<
   readonly aliases?: readonly string[]; // Undefined if the item was last graded before 1.5.0.
   /** The value of `--column`, if the item fills a column of the gradebook. */
   readonly column: string | undefined;
-  /** Before 1.5.0, a ledger recorded nothing about the suite, so all its fields are missing. */
+  /** The custom suite, if any. It's `{}` for ledgers before 1.5.0, which saved no suite details. */
   readonly suite?: Partial<SavedSuite> | undefined;
   /** Undefined in a 1.2.0 ledger, which recorded only the late policy. */
   readonly flags: Cells | undefined;
@@ -39,8 +39,8 @@ export const nameTarget = (
 ): string => only ?? pieces.map((id) => lab.id + id.toLowerCase()).join('+');
 
 /**
- * Whether two targets of a lab have a step in common. If `one` is a scenario ID, its step is
- * unknown, so we assume that they do.
+ * Whether two grading targets, such as `lab3b` and `lab3b1`, have a step in common. Returns true if
+ * `one` is a scenario ID, because we don't know which step the scenario belongs to.
  */
 export const isOverlapping = (one: string, other: string): boolean =>
   !TARGET_NAME.test(one) ||
@@ -53,7 +53,7 @@ export function suggestName(target: ClassTarget, only?: string, suiteName?: stri
   return pieces ? `${suiteName}-${pieces}` : suiteName;
 }
 
-/** Adds the lab, and if necessary a number, to a name that another column already has. */
+/** If another column already uses `name`, adds the lab ID as a prefix, then a number if needed. */
 export function makeNameUnique(name: string, lab: string, items: readonly GradeItem[]): string {
   const taken = new Set(['remarks', ...items.map((item) => simplifyColumn(item.name))]);
   const stem = name.startsWith(lab) ? name : `${lab}-${name}`;
@@ -64,12 +64,18 @@ export function makeNameUnique(name: string, lab: string, items: readonly GradeI
 const BUILT_IN_IDS = new Set(LABS.flatMap(scenarioIds));
 const TARGET_NAME = /^lab\d([a-e]\d?)?(\+lab\d[a-e]\d?)*$/;
 
-/** Whether a suite produced a result from before 1.5.0, judging by its name and its scenarios. */
+/**
+ * Guesses whether a pre-1.5.0 result came from a custom suite, based on the column name and the
+ * scenario IDs.
+ */
 export const isFromSuite = ({ column, result }: JournalLine): boolean =>
   !(TARGET_NAME.test(column) || BUILT_IN_IDS.has(column)) ||
   result.scenarios.some(({ id }) => !BUILT_IN_IDS.has(id));
 
-/** Reconstructs what a ledger from before 1.5.0 didn't record, by reversing `suggestName`. */
+/**
+ * Infers an item's lab, target and suite, which ledgers didn't record before 1.5.0. The target is
+ * parsed from the name that `suggestName` generated.
+ */
 function inferAssignment(name: string, { entries, flags }: Ledger, journal: Journal) {
   const [latest] = entries
     .filter(({ gradeItems, resultKeys }) => (gradeItems ?? Object.keys(resultKeys)).includes(name))
@@ -85,7 +91,7 @@ function inferAssignment(name: string, { entries, flags }: Ledger, journal: Jour
   const hasSuite =
     target !== name ||
     (line !== undefined && isFromSuite(line)) ||
-    // Flags have been recorded since 1.3.0.
+    // Ledgers from before 1.3.0 have no `flags`.
     (flags?.[name] !== undefined && hasOtherPoints(name, journal.lines));
   return { lab, target, suite: hasSuite ? {} : undefined };
 }

@@ -34,7 +34,7 @@ function createEntry(ledger: Ledger, name: string, lab: string): LedgerEntry {
 
 export type OldTable = {
   readonly journal: Journal;
-  /** False if only the journal is left, in which case it alone determines each grade. */
+  /** Whether the grade table still exists. If not, all grades are restored from the journal. */
   readonly hasTable: boolean;
   /** Maps a journal column to its lab and its column key in the table. */
   readonly findColumn: (name: string) => { lab: string; key: string } | undefined;
@@ -103,7 +103,8 @@ export function importOldTable(ledger: Ledger, table: OldTable): void {
   const attempts = [...entries.values()].map(({ attempt }) => attempt);
   const senderKeys = new Map(attempts.map(({ name, sender }) => [name, sender.key]));
   for (const record of ledger.students) {
-    // Generated and manual remarks look alike, so drop both. The old table is backed up later.
+    // Drop all remarks, since we can't tell the instructor's remarks from generated ones. They
+    // remain available in the backup of the old table.
     for (const [key, text] of Object.entries(record.manualEdits))
       if (key === ledger.remarksColumnKey || isPlaceholder(text)) delete record.manualEdits[key];
     record.id = senderKeys.get(record.id) ?? record.id;

@@ -40,7 +40,10 @@ export function createOwnerFinder(records: Records): MatchHistory['findPreviousO
 
 export const NOT_ON_ROSTER = 'Not on this roster.';
 
-/** A placeholder for someone who was never on a roster. Only this one has an empty `twin` field. */
+/**
+ * A placeholder for someone who was never on a roster. It can be recognized by its empty `twin`
+ * field, which is always set for real roster rows.
+ */
 const NEVER_ON_ROSTER: Person = { name: '', ids: {}, others: {}, twin: '' };
 
 export const wasOnRoster = ({ person }: StudentRecord): boolean =>
@@ -72,7 +75,10 @@ function takeOldRecord(records: Records, { attempts }: Owner, ownerKeys: Readonl
   return record;
 }
 
-/** Finds or creates each owner's record. Those who left the roster keep their old ID and label. */
+/**
+ * Finds or creates each student's ledger record. Students who are no longer on the roster keep
+ * their old ID and label.
+ */
 export function linkOwners(
   ledger: Ledger,
   records: Records,

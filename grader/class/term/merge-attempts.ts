@@ -17,7 +17,10 @@ export const listEntries = ({ history }: Attempt): LedgerEntry[] =>
 const listGradeItems = (entry: LedgerEntry | undefined): readonly string[] =>
   entry?.gradeItems ?? Object.keys(entry?.resultKeys ?? {});
 
-/** Whether the attempt was submitted for one of these grade items, or its items are unknown. */
+/**
+ * Whether the attempt was submitted for any of the named grade items. Also returns true if the
+ * ledger doesn't record what it was submitted for.
+ */
 export const isForGradeItems = (attempt: Attempt, names: readonly string[]): boolean =>
   listEntries(attempt)
     .map(listGradeItems)
@@ -33,7 +36,10 @@ export function digestProgram({ parsed, history }: Attempt, lab: Lab): string {
   );
 }
 
-/** Whether an entry is unedited starter code. Version 1.2.0 didn't save this as `isUntouched`. */
+/**
+ * Whether an entry is unedited starter code. This is needed for ledgers from version 1.2.0, which
+ * have no `isUntouched` field.
+ */
 function isStarterCode({ lab, files, digest }: LedgerEntry): boolean {
   const { folder } = LABS.find(({ id }) => id === lab) ?? {};
   let programs: Record<string, string>[] = [{}];
@@ -72,7 +78,7 @@ export type CurrentDownload = {
   readonly labsToGrade: readonly Lab[];
   readonly gradeItems: readonly string[];
   readonly downloadPath: string;
-  /** False with `--student`, when `attempts` is only one student's part of the download. */
+  /** False if `--student` was used, in which case `attempts` has only that student's uploads. */
   readonly isWholeClass: boolean;
 };
 
@@ -129,8 +135,8 @@ export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attemp
   const wasNeverGraded = (entry: LedgerEntry) => Object.keys(entry.resultKeys).length === 0;
   const fileIdentity = ({ digest, modified }: LedgerEntry): string => `${digest} ${modified}`;
   const newFiles = new Set(ledger.entries.filter((e) => e.firstRun === run).map(fileIdentity));
-  // When an attempt disappears from the download that it came from, forget it only if it was never
-  // graded, or if it matched nobody on the roster and the same file is back under a new name.
+  // Keep attempts that have disappeared from their download, with two exceptions: attempts that
+  // were never graded, and files that matched nobody on the roster and have since been renamed.
   const isWithdrawn = (entry: LedgerEntry): boolean =>
     isWholeClass &&
     wasNotSeen(entry) &&
