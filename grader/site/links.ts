@@ -22,7 +22,7 @@ export const pictureName = (file: string): string => `assets/${path.posix.basena
 
 /** Translates links between repository files into links between site pages. */
 export class SiteLinks {
-  /** Linked files that aren't course pages, mapped to the page to generate for each. */
+  /** Maps each linked file that isn't a course page to the page that will display it. */
   readonly sources = new Map<string, string>();
   readonly pictures = new Map<string, string>();
   readonly pages: readonly SitePage[];

@@ -94,8 +94,8 @@ const isAnchorsOnly = ({ type, content }: Token): boolean =>
   type.startsWith('paragraph_') || /^(<a id="[^"]*"><\/a>\s*)+$/.test(content);
 
 /**
- * Finds the opening token of the heading whose section an anchor leads to. An `<a id>` directly
- * above a heading belongs to that heading, and any other to the section that contains it.
+ * Finds the section that an anchor points to, and returns its heading's opening token. An `<a id>`
+ * directly above a heading points to that heading. Otherwise, it points to the enclosing section.
  */
 export function findHeadingToken(
   { tokens, headings }: MarkdownPage,
@@ -118,7 +118,7 @@ const findHtml = ({ type, content, children }: Token): string =>
 function findLinks(tokens: readonly Token[], lines: readonly string[]): Link[] {
   let [first, end] = [0, 0];
   return tokens.flatMap((token) => {
-    // Table cells have no line numbers, so they inherit their row's.
+    // Table cells have no line numbers, so use the line numbers of the enclosing row.
     [first, end] = token.map ?? [first, end];
     const marked = (token.children ?? []).map(
       (child) => child.attrGet('href') ?? child.attrGet('src'),

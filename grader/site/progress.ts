@@ -24,7 +24,10 @@ export type Progress = {
 export const pointsOf = (lab: Lab): number =>
   lab.parts.reduce((sum, { points, challenge }) => sum + (challenge ? 0 : points), 0);
 
-/** Whether a page can be shown without a spoiler warning. Debriefs require full points. */
+/**
+ * Whether a page can be shown without a spoiler warning. A debrief is unlocked once the student has
+ * full points on its lab.
+ */
 export const isUnlocked = ({ labs }: Progress, { kind, lab }: SitePage): boolean =>
   kind !== 'debrief' ||
   labs.some((one) => one.lab.id === lab?.id && (one.best ?? one.points) >= pointsOf(one.lab));

@@ -30,7 +30,10 @@ const renderExcerpt = (file: string, code: Html): Html => html`
   </figure>
 `;
 
-/** Splits off each line's number and indentation, so that the rest can wrap on a phone. */
+/**
+ * Renders pseudocode. Each line's number and indentation go in a separate span, so that only the
+ * code wraps on a narrow screen.
+ */
 function renderPseudocode(code: string): Html {
   const lines = code
     .trimEnd()

@@ -49,7 +49,8 @@ function addCopyButton(command: HTMLElement): void {
   frame.append(command, button);
 }
 
-// The clipboard API needs a secure context. Skip multi-line blocks, which list alternatives.
+// The clipboard API needs a secure context. Multi-line blocks get no copy button, because they list
+// alternative commands.
 if (isSecureContext)
   for (const command of document.querySelectorAll<HTMLElement>('pre.command'))
     if (!command.textContent.trim().includes('\n')) addCopyButton(command);
@@ -60,7 +61,8 @@ if (search) {
   search.addEventListener('click', loadSearch, { once: true });
   addEventListener('keydown', onKey);
 }
-// On a phone, the menu covers the page. Close it on a link click, which may not load a new page.
+// On a phone, the menu covers the page. Close it when a link is clicked, since a link within the
+// current page would otherwise leave it open.
 const contents = document.querySelector<HTMLElement>('#contents');
 contents?.addEventListener('click', ({ target }) => {
   if (target instanceof Element && target.closest('a') && contents.matches(':popover-open'))

@@ -24,8 +24,8 @@ const nameWrite = (nth: number): string => `v${nth}`;
 const nameValue = (value: Plain | undefined): string => (value as string | null) ?? 'nothing';
 
 /**
- * Creates a colored chip for a value. A Paxos value has the same color as its proposer's ballots,
- * whose last digit is the server's number. Register values are colored by write number.
+ * Creates a colored chip for a value. Paxos values and ballots are both colored by their proposer
+ * (a ballot's last digit is the proposer's number). Register values are colored by write number.
  */
 function paintValue(value: string | null | undefined): Chip {
   const colour = Object.values(DRINKS).indexOf(value ?? '') + 1 || Number(value?.slice(1));

@@ -177,7 +177,7 @@ test("an old ledger's superseded suite doesn't bring its scores back", async () 
   await run({ ...SUITE, column: 'Two' });
   await run({ suites: 'b', column: 'One' });
   downgrade();
-  // This is what 1.4.0 left when suite b replaced the other suite in the same column.
+  // Recreate the ledger that 1.4.0 wrote when suite b took over the other suite's column.
   const ledger = JSON.parse(fs.readFileSync(`${top}/grades.ledger.json`, 'utf8'));
   ledger.flags.tests.column = 'One';
   ledger.students[0].grades.shift();

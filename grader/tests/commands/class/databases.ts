@@ -1,4 +1,4 @@
-/** The databases that a queue can use, each started for one test file. */
+/** The databases that the queue supports. Each test file starts its own instances. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import os from 'node:os';

@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
-/** A copy of the course without the solutions, which some instructors delete. */
+/** Some instructors delete the solutions, so these tests use a copy of the course without them. */
 const course = new Course();
 beforeAll(() => {
   fs.rmSync(course.path('solutions'), { recursive: true });

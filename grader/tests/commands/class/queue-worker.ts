@@ -6,12 +6,12 @@ import { gradeJob, GradeJob, type JobResult } from '../../../class/grading/grade
 
 export const QUEUE_TEST_COURSE = 'queue-test';
 
-/** Selects the jobs that kill the first worker to run them. */
+/** Whether the job with this score should kill its worker on the first attempt. */
 const isDeadly = (score: number): boolean => score % 15 === 7;
 
 /**
- * A fake grader that reads the score from client.ts. If QUEUE_TEST_KILLS names a folder, some jobs
- * kill the worker, and record each kill there.
+ * A fake grader that reads the score from client.ts. If QUEUE_TEST_KILLS is set to a folder, some
+ * jobs kill their worker. Kills are recorded in that folder, so that the retry can succeed.
  */
 async function pretendToGrade(data: unknown): Promise<JobResult> {
   await sleep(20);

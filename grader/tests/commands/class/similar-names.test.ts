@@ -87,8 +87,8 @@ const letters = ({ first, last }: Person): string =>
   `${first} ${last}`.normalize('NFD').replaceAll(/\p{M}/gu, '').split(/[- ]/).toSorted().join();
 
 /**
- * Whether a submitter who isn't on the roster has the same name as a listed student who submitted
- * nothing. Without IDs, the grader can't tell the two apart.
+ * Whether an unlisted submitter could be mistaken for a student on the roster. Without IDs, this
+ * happens if they have the same name and the listed student submitted nothing.
  */
 const isUndetectable = (one: Student, all: readonly Student[]): boolean =>
   !one.isListed &&

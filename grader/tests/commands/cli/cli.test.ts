@@ -31,7 +31,10 @@ test.each(['grade', 'replay'])('%s takes a folder as its entry', (command) => {
   expect(status).toBe(0);
 });
 
-/** Copies a Lab 3 alternate without its entry file. The copy imports given files from `given`. */
+/**
+ * Copies an alternate Lab 3 solution to `folder`, without its index.ts. Imports of the provided
+ * files are rewritten to point at the path `given`.
+ */
 function copyRaft(folder: string, given: string): void {
   const from = path.join(ROOT, 'grader/labs/lab3-raft/alternates/minimal');
   for (const file of fs.readdirSync(from)) {

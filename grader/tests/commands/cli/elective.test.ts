@@ -18,7 +18,7 @@ test('an elective is hidden until grading finds code in it', async () => {
   expect(before).toMatch(new RegExp(`^Total +0/${TOTAL}$`, 'm'));
   expect(before).not.toContain('Lab 6');
   course.change(`${LAB}/gossip.ts`, /$/, '// A comment is no code.\n');
-  // Editing an independent part doesn't count either, as long as its runs end at a todo.
+  // Editing an independent part doesn't start the elective either, if its runs still hit a todo.
   course.change('labs/lab7-project/register.ts', 'survives: []', "survives: ['loss']");
   expect(await run('grade --jobs 1')).toBe(before);
   expect(await run('progress')).not.toContain('Lab 6');

@@ -14,7 +14,7 @@ import { Folder } from './update/folders.ts';
 import { copyCourse, type } from './update/real-course.ts';
 
 const course = new Folder(ROOT);
-// The space and the accent test a file name that source maps have to escape.
+// The space and the accent are deliberate: source maps have to escape them.
 const FILE = 'labs/lab1-rpc/my café.ts';
 const BREAKPOINT = 4;
 /** A correct client. `reached` shows the last line that ran, whatever the source map claims. */
@@ -41,7 +41,9 @@ function readEntries(folder: Folder): Entry[] {
   );
 }
 
-/** Runs an entry to completion, and returns the values of `reached` at the breakpoint. */
+/**
+ * Runs a launch configuration to completion, and returns the values of `reached` at the breakpoint.
+ */
 async function debug(folder: Folder, start: string, entry: Entry): Promise<Set<string>> {
   const clients: Promise<{ stdout: string }>[] = [];
   const attach = (url: string): void => {

@@ -102,7 +102,7 @@ test('an exception stops the node and is reported with its source line', async (
 });
 
 test("a partition right after a restart still finds the restarted node's group", async () => {
-  // Slow the timers so that no leader is elected. Otherwise the partition would isolate it.
+  // Slow the timers to prevent an election. If there were a leader, `p` would isolate the leader.
   const { cluster } = await startTestCluster({ roles, slower: 10_000 });
   const said: string[] = [];
   await until(() => SERVERS.every((node) => cluster.get(node)?.row));

@@ -18,7 +18,10 @@ export type TestCluster = {
   readonly ends: readonly { readonly node: NodeId; readonly end: NodeExit }[];
 };
 
-/** Starts a cluster in a temporary folder. `onEnd` schedules the removal of both. */
+/**
+ * Starts a cluster in a temporary folder. `onEnd` registers the cleanup, which stops the cluster
+ * and deletes the folder.
+ */
 export async function startTestCluster(
   options: Pick<ClusterOptions, 'roles'> &
     Partial<Omit<ClusterOptions, 'lab'>> & { readonly lab?: Lab; readonly entry?: string },

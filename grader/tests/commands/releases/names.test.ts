@@ -11,7 +11,9 @@ const INVENTED = [
   'solutions/lab1-rpc/moved.ts: createClient',
 ];
 
-/** The names missing from each list. One call finds them all, so the course is compiled once. */
+/**
+ * The names missing from each list. They're computed in one call to avoid recompiling the course.
+ */
 let missing: string[][];
 beforeAll(() => {
   missing = findMissingNames(ROOT, [

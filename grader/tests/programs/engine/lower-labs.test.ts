@@ -127,7 +127,7 @@ test('parts that need an unwritten step of a dependency run on the reference', a
     `Step B1 of your Lab 3 is not written yet (…/follower.ts:${line}), ` +
       'so part B ran on the reference Lab 3.',
   ]);
-  // Part A doesn't need that step.
+  // Part A doesn't need step B1, so it runs on the student's Raft.
   expect((await gradeOne('3a-one-vote')).substitutions).toEqual([]);
 });
 

@@ -4,7 +4,7 @@ import { simulate } from './simulate.ts';
 
 const { question, answer } = readProblem(2);
 
-/** Each node's events, such as `+a` and `a`. */
+/** Each node's events: `+a` broadcasts message a, and `a` delivers it. */
 type Run = string[][];
 type ChooseHeader = (earlier: string[]) => string[];
 
@@ -13,7 +13,7 @@ const isBroadcast = (event: string): boolean => event.startsWith('+');
 const listDelivered: ChooseHeader = (events) => events.filter((event) => !isBroadcast(event));
 const listSent: ChooseHeader = (events) => events.filter(isBroadcast).map((event) => event[1]);
 
-/** Whether every node delivers each message after those in its header. */
+/** Whether every node delivers a message only after all the messages listed in its header. */
 const obeys = (run: Run, chooseHeader: ChooseHeader): boolean =>
   run.every((sender) =>
     listSent(sender).every((id) =>

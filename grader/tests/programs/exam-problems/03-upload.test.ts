@@ -9,7 +9,10 @@ const [TEXT] = question.intro.find(/the text is `(\w+)`/);
 const BUGGY = question.intro.program;
 const FIXED = BUGGY.slice(0, BUGGY.indexOf('env.rpc')) + answer.e.program;
 
-/** Sends chunks to the page's server, which crashes after its `crashAfter`th save, if given. */
+/**
+ * Sends chunks to the server from the exam problem. If `crashAfter` is set, the server crashes
+ * after that many saves.
+ */
 async function upload(code: string, arrivals: string, crashAfter?: number, seed = '1') {
   const server = compileProgram(`${code}; return { keys: () => [...waiting.keys()].sort() };`);
   const replies: Plain[] = [];
@@ -59,7 +62,7 @@ test('(d) a crash between the saves repeats chunks', async () => {
   const [before, after] = answer.d.find(/sees `(.*?)`/);
   // Each chunk that arrives early causes one save of `next`.
   const saves = parseList(before).length - 1 + Number(answer.d.bold[0]);
-  // The seed decides whether the save that the crash interrupts reaches the disk.
+  // Try several seeds, because the interrupted save may or may not reach the disk.
   const texts = new Set<string>();
   for (const seed of '12345678')
     texts.add((await upload(BUGGY, `${before}, ${after}`, saves, seed)).text);

@@ -8,7 +8,10 @@ const KEYS = ['x', 'y', 'z'];
 
 const parseStates = (text: string): number[][] => text.split(') (').map(parseNumbers);
 
-/** Treats the whole store as one register, and the scan as a get that spans all the states. */
+/**
+ * Checks whether a scan is atomic, by modeling the whole store as one register. Each state is a
+ * put, and the scan is a get that overlaps all the puts.
+ */
 function isAtomic(states: number[][], result: number[]): boolean {
   const puts = states.map((state, i) => ({
     client: 'writer',
@@ -26,7 +29,10 @@ function isAtomic(states: number[][], result: number[]): boolean {
   return checkStore([...puts, get]).status === 'yes';
 }
 
-/** The scan's result, if it returns one that isn't atomic. A key's value is also its version. */
+/**
+ * Returns the scan's result if the scan succeeds but isn't atomic, and undefined otherwise. Values
+ * double as version numbers.
+ */
 function findAnomaly(steps: string[]): string | undefined {
   const states = [[0, 0, 0]];
   const result: number[] = [];

@@ -19,7 +19,7 @@ const IS_QUORUM: Record<string, (ids: string[]) => boolean> = {
 
 type Copy = { tag: number; value: string | null };
 
-/** ABD for operations that don't overlap. A null value asks for a get. */
+/** An ABD register for non-overlapping operations. An operation with a null value is a get. */
 function startRegister(env: TestEnv) {
   let own: Copy = { tag: 0, value: null };
   env.rpc.handle('Round', async (copy) => {
@@ -47,7 +47,10 @@ function startRegister(env: TestEnv) {
   };
 }
 
-/** Runs a put and then gets, each with a kind of quorum and the servers that it reaches. */
+/**
+ * Runs one operation per step, and returns the history. The first is a put, and the rest are gets.
+ * Each step specifies the kind of quorum and the reachable servers.
+ */
 async function record(...steps: [string, string[]][]): Promise<StoreOperation[]> {
   const history: StoreOperation[] = [];
   await simulate(['client', ...SERVERS], startRegister, async (world) => {

@@ -5,7 +5,7 @@ export const listSubsets = <T>(items: readonly T[]): T[][] =>
     items.filter((_item, i) => (bits >> i) & 1),
   );
 
-/** Every merge of the lists that keeps each list's own order. */
+/** Lists all interleavings of the lists, preserving the order within each list. */
 export function listInterleavings<T>(lists: readonly (readonly T[])[]): T[][] {
   if (lists.every((list) => list.length === 0)) return [[]];
   return lists.flatMap((list, i) =>

@@ -11,8 +11,8 @@ const groups = fc.constantFrom(
 const ms = (most: number): fc.Arbitrary<Millis> => fc.integer({ min: 0, max: most });
 
 /**
- * Generates any fault except a change of network settings, after which the same random number could
- * give a different outcome.
+ * Generates a fault. Changes to network settings are excluded, because they can make the same
+ * random number produce a different outcome.
  */
 const aFaultKind: fc.Arbitrary<FaultKind> = fc.oneof(
   fc.record({

@@ -82,8 +82,8 @@ async function decisions(
   const schedule = kernel.schedule.bind(kernel);
   const emit = world.emit.bind(world);
   let sending = false;
-  // A datagram's fate is decided when it is sent. Record what the network schedules during the
-  // send, but not what a trigger schedules in response to the send event.
+  // The network decides what happens to a datagram at send time, so record what is scheduled during
+  // a send. Ignore anything scheduled by triggers that react to the send event.
   world.emit = (event) => {
     const before = sending;
     sending = false;

@@ -6,7 +6,10 @@ import { startTraffic, type BankStory } from '../../../labs/lab1-rpc/story/index
 import type { MapReduceStory } from '../../../labs/lab2-mapreduce/story/index.ts';
 import { findLab, recordScenario, runScenario } from '../../../labs/run-scenario.ts';
 
-/** Returns the violated rule, or else the verdict. Seed 2 has Lab 1's restarts and duplicates. */
+/**
+ * Returns the violated rule, or the verdict if no rule was violated. Uses seed 2 because it
+ * produces restarts and duplicate messages in Lab 1.
+ */
 async function judge(
   id: string,
   options: Omit<OwnTest, 'title'>,

@@ -16,7 +16,10 @@ async function nights(g1: number, g2: number): Promise<readonly string[]> {
   );
 }
 
-/** The expected actions as more messages arrive. g1 receives the even ones, and g2 the odd. */
+/**
+ * Returns the generals' expected actions for each number of delivered messages. Even-numbered
+ * messages go to g1, and odd-numbered messages go to g2.
+ */
 function expected(g1: number, g2: number): readonly string[] {
   const rows: string[] = [];
   for (let arrive = 0; !rows.at(-1)?.endsWith('attack attack'); arrive++) {

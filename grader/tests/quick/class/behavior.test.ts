@@ -18,7 +18,7 @@ const send = (node: string, to: string, message: Plain): TraceEvent => ({
   bytes: 1,
 });
 
-/** Returns the behavior of a repeated request and reply with the given message kinds. */
+/** Computes the behavior fingerprint of `times` exchanges with these request and reply kinds. */
 const talk = (ask: string, tell: string, times: number): string[] =>
   readBehavior(
     Array.from({ length: times }, (_, id) => [

@@ -17,7 +17,10 @@ import {
 } from '../../support/class/try-class.ts';
 
 const NUMBER = '202601000123';
-/** Hard to match: two identical names, a login that is also a first name, and a long numeric ID. */
+/**
+ * Students who are easy to mix up: two have the same name, one has a classmate's first name as a
+ * login, and one has a long numeric ID.
+ */
 const CLASS = [
   ['Wei Chen', 'wchen'],
   ['Wei Chen', 'wchen2'],
@@ -26,7 +29,9 @@ const CLASS = [
 ] as const;
 const ALL = [...CLASS.keys()];
 
-/** Gradebook column titles. All work for `lab1a` is a day late, and all for `lab1b` two days. */
+/**
+ * Gradebook column titles. Submissions are one day late for `lab1a`, and two days late for `lab1b`.
+ */
 const TITLES = { lab1a: 'Part A', lab1b: 'Part B', lab6: 'Choice', lab7: 'Choice' } as const;
 const DEADLINES = { lab1a: { day: 1, late: 1 }, lab1b: { day: 12, late: 2 } } as const;
 type Part = keyof typeof DEADLINES;
@@ -173,7 +178,7 @@ class PlayedTerm {
       Object.assign(first ?? {}, { month: step.month });
       if (!first) this.#lines.push({ who: step.extended, part, month: step.month });
     }
-    // An incomplete on-time upload must not change a score, nor must one under the wrong name.
+    // Scores must not change when an on-time upload is incomplete or is under the wrong name.
     if ('hollow' in step && isListed(step.hollow) && this.#scores[part].has(step.hollow)) {
       const files = step.isSkeleton
         ? { [CLIENT]: findSkeleton(CLIENT) ?? '' }

@@ -41,7 +41,7 @@ test('an edit is noticed even if it keeps the size and the modification time', a
   };
   write('one');
   keepBundle(root, index(), bundle(), ['source.ts'], Date.now() + LATER);
-  // File times are coarse, so the first edit may get the same change time.
+  // File timestamps are coarse, so repeat the edit until the file's ctime changes.
   await vi.waitFor(() => {
     write('two');
     expect(find()).toBeUndefined();

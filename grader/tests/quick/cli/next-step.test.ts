@@ -192,7 +192,10 @@ test('a lab that is complete says what comes next', () => {
   ]);
 });
 
-/** A result in which one part passes for the first time, given the steps already complete. */
+/**
+ * Builds a result in which part `id` passes for the first time. `isComplete` selects the steps that
+ * were already complete.
+ */
 function gradePartAfter(id: string, isComplete: (step: string) => boolean): FinishedGrade {
   const grade = gradeWith(['pass', 'pass', 'pass', 'pass'], id);
   const parts = grade.result.parts.filter(({ part }) => part.id === id);

@@ -43,7 +43,7 @@ function listFailureHints(scenario: string, failure: { rule?: string; text?: str
 test("the student's code comes first, and the step's hints last", async () => {
   const known = (await readKnownMistakes(lab1)).find(({ rule }) => rule === 'own-reply');
   const hints = await listFailureHints(known?.killers[0] ?? '', { rule: 'own-reply' });
-  // The failure wasn't saved, so a second hint about its code would have nothing to show.
+  // There is only one hint about the code, because the second hint needs a saved failure.
   const first = ['The code that ran'];
   const titles = hints.map(({ title }) => title);
   expect(titles).toEqual([...first, 'Programs that failed like this one', ...OF_STEP]);

@@ -14,7 +14,7 @@ const kit = { rules: { rules: RULES, monitors: [] } } as unknown as LabKit;
 
 type Failure = {
   readonly id: string;
-  /** Without a rule, the scenario passes. */
+  /** The violated rule. Omit it for a passing scenario. */
   readonly rule?: string;
   readonly note?: string;
   readonly step?: string;

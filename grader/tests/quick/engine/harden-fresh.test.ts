@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { World } from '#harness';
 import { createFreshHardener } from '../../../engine/loader/harden-fresh.ts';
 
-/** Returns the values that fall back to the real `harden`, apart from the two prototypes. */
+/**
+ * Hardens `value`, and returns the objects that needed the slow path (the real `harden`). The
+ * initial call, which hardens two prototypes, is left out.
+ */
 function hardenFresh(value: unknown): unknown[] {
   const left: unknown[] = [];
   createFreshHardener((one) => (left.push(one), one))(value);

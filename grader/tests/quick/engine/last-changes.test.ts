@@ -12,7 +12,10 @@ import { loadKit } from '../../../labs/run-scenario.ts';
 const event = (at: number, node: string, type: string, rest: object = {}): TraceEvent =>
   ({ at, node, type, life: 1, ...rest }) as TraceEvent;
 
-/** A message that is sent at `at`, which is also its ID, and arrives 1 ms later. */
+/**
+ * Creates a message's send event at time `at`, and its delivery 1 ms later. `at` doubles as the
+ * message ID.
+ */
 const carry = (at: number, from: string, to: string, message: Plain): TraceEvent[] => [
   event(at, from, 'send', { to, id: at, message, bytes: 1 }),
   event(at + 1, to, 'deliver', { from, id: at, message }),
@@ -41,7 +44,7 @@ const violate = (rule: string, node: string, at: number, text: string): Violatio
 });
 
 async function listRows(lab: string, violation: Violation, events: readonly TraceEvent[]) {
-  // Like the built-in rules, each row cites its event.
+  // Link each proof row to its event, as the built-in rules do.
   const cited = violation.proof.map((row) => {
     const found = events.findLast((one) => isEventOfRow(row, one));
     return found ? { ...row, event: nameEvent(found) } : row;
@@ -107,7 +110,7 @@ test('Lab 3 shows the last change to the vote or log, depending on the rule', as
   const log = { lastIncludedIndex: 0, entries: [{ term: 1, command: 'x1' }] };
   const events = [
     event(0, 'n1', 'start'),
-    // A reply that arrives as a save begins gets no row.
+    // This reply arrives just as the save begins, but must not appear in the proof.
     ...carry(0, 'n2', 'n1', { kind: 'rpc-reply', method: 'RequestVote', call: 1, reply: null }),
     ...save(1, 'n1', { votedFor: 'n2', log }),
     ...save(5, 'n1', { votedFor: null, log }),

@@ -36,7 +36,7 @@ test.each(['throw', 'crash', 'end'])('a print between a save and the %s is trace
     { at: 0, text: 'saved' },
     { at: 0, text: 'state', details: '{"vote":undefined,"peers":Set{2}}' },
   ]);
-  // A scenario still sees no output from before the save was durable.
+  // The output stays hidden from scenarios, because the save never became durable.
   expect(run.of('say')).toEqual([]);
 });
 

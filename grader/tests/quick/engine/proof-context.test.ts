@@ -8,7 +8,7 @@ const sent = { type: 'send', life: 1, number: 0, message, bytes: 1 } as const;
 const proof = [{ at: 60, node: 'n1', text: 'does what it must not' }];
 const violation = { rule: 'rule', node: 'n1', at: 60, text: 'n1 did it', proof };
 
-/** The proof of n1's violation at 60 ms, after these events. */
+/** Returns the proof rows for n1's violation at 60 ms, with context added from `events`. */
 function addContext(...events: readonly TraceEvent[]): string[] {
   const context = new ProofContext();
   for (const event of events) context.observe(event);

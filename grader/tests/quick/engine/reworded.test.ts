@@ -39,7 +39,7 @@ function reword(text: string): LabKit {
   return { ...kit, rules: { ...kit.rules, monitors } };
 }
 
-/** Writes an unreplicated register. The `get` argument can make its reads hang. */
+/** Writes the source of an unreplicated register. `get` is code that can make its reads hang. */
 async function writeRegister(get: string) {
   const own = fs.mkdtempSync(path.join(folder, 'register-'));
   fs.writeFileSync(

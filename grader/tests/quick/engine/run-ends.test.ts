@@ -34,7 +34,7 @@ test("an endless run's script has an end time, so a correct program passes it", 
   expect(still.violation?.rule).toBe('run-ends');
   const program = await loadProgram(solutionEntry(lab), lab);
   expect((await runScript({ ...telling, program, script })).verdict).toBe('pass');
-  // Servers send heartbeats forever, so without the end time even a correct one fails.
+  // Servers send heartbeats forever, so even the solution fails if the script has no end time.
   const { until: _, ...endless } = script;
   expect((await runScript({ ...telling, program, script: endless })).verdict).toBe('fail');
 });

@@ -61,7 +61,7 @@ test('a run that hits the event limit reports message counts and source lines', 
   expect(mapStack(requests?.stack ?? '')).toHaveLength(1);
   expect(replies).toMatchObject({ name: 'replies to Ping', nodes: ['n2', 'n3'] });
   expect(run.stretch?.messages).toBe((requests?.count ?? 0) + (replies?.count ?? 0));
-  // A round is a save of 1 ms, and two messages of 10 ms.
+  // Each round takes 21 ms: 1 ms for the save, and 10 ms for each of two messages.
   expect(run.stretch?.period).toBeCloseTo(21, 0);
   expect(run.stretch?.tail.at(-1)?.at).toBeGreaterThan(run.at - 5);
 });

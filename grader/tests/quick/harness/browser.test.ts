@@ -11,7 +11,7 @@ const plans: readonly (readonly [string, FaultPlan])[] = Array.from({ length: 10
   generateSwarm(`browser ${i}`, { nodes: ['n1', 'n2', 'n3'], until: 1000 }),
 ]);
 
-/** Tracks the created ports, because one that keeps listening would keep the process alive. */
+/** Every message port created so far. A port that is left listening keeps the process alive. */
 const ports: object[] = [];
 
 class WatchedChannel extends MessageChannel {

@@ -14,7 +14,7 @@ import {
   type ContractCase,
 } from './contract-world.ts';
 
-/** For a call that must not time out on a busy machine. */
+/** A long RPC timeout, so that calls succeed even on a busy machine. */
 const PATIENT = { timeout: 50_000 };
 
 const SAVES: readonly ContractCase[] = [

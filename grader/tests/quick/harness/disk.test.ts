@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { BootNode, Plain } from '#harness';
 import { listener, bootNode, TestRun, sender, type TestEnv } from '../../support/harness/worlds.ts';
 
-/** Saves a number in two cells, with a send before the save and various effects after it. */
+/** A node that sends a message, saves a number in two cells, and then sends, traces and returns. */
 const saver = bootNode((env: TestEnv) => {
   env.net.receive((message) => env.trace(`got ${String(message)}`));
   return {
@@ -81,7 +81,7 @@ test('results that follow a save reach the application once it is durable', asyn
 test('events queue during a save, and run after the effects that it held back', async () => {
   const run = new TestRun().start({ n1: saver, n2: listener, n3: sender });
   await run.story(async (world) => {
-    // Both arrive while n1 is busy; the second one at the very end of the save.
+    // Both messages arrive while n1 is saving. The second arrives just as the save ends.
     world.network.forge('n3', 'n1', 'in the middle', 0.5);
     world.network.forge('n3', 'n1', 'at the end', 1);
     void world.invoke('n1', 'save', 7);

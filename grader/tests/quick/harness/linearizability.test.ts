@@ -121,9 +121,9 @@ test('failed cas operations respect real time among themselves', () => {
   const history = [
     c1.put([1, 2], 'a'),
     c1.put([3, 20], 'b'),
-    // The key must have changed to b before this returned, ...
+    // This cas fails, so the value must already be b.
     c2.cas([4, 5], ['a', 'x'], { succeeded: false }),
-    // ... and must not have changed yet after that.
+    // This later cas also fails, so the value can't be b yet, which is a contradiction.
     c3.cas([6, 7], ['b', 'x'], { succeeded: false }),
   ];
   expect(check(...history).status).toBe('no');

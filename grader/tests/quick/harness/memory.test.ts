@@ -15,12 +15,13 @@ function countKeptWorlds(create: (seed: string) => World): number {
   const before = process.memoryUsage().arrayBuffers;
   for (let i = 0; i < WORLDS; i++)
     Object.assign(create(String(i)), { load: new ArrayBuffer(MEGABYTE) });
-  // The first collection only moves its survivors, so run two.
+  // Collect twice, because the first minor GC only moves the surviving objects.
   for (let i = 0; i < 2; i++) collect({ type: 'minor' });
   return (process.memoryUsage().arrayBuffers - before) / MEGABYTE;
 }
 
-// Grading creates thousands of worlds. Copying dead ones during GC took a twelfth of its time.
+// Grading creates thousands of worlds. When they weren't collected promptly, the garbage collector
+// spent a twelfth of the grading time copying them.
 test('an unreferenced world is garbage collected quickly', () => {
   expect(countKeptWorlds((seed) => new World({ seed }))).toBeLessThan(WORLDS / 4);
 });

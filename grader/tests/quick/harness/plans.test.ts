@@ -21,7 +21,7 @@ import {
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const stops = (fault: Fault): boolean => fault.kind === 'crash' || fault.kind === 'pause';
 
-/** The most nodes that a plan keeps down at once. */
+/** Returns the maximum number of nodes that are down at the same time under a plan. */
 function mostDown(plan: FaultPlan): number {
   const down = (at: number) =>
     plan.filter(

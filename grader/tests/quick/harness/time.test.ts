@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Plain } from '#harness';
 import { listener, bootNode, received, TestRun, sender } from '../../support/harness/worlds.ts';
 
-/** Traces each action with the time on its own clock. */
+/** A node that traces each action with a timestamp from its local clock. */
 const worker = bootNode((env) => {
   env.net.receive((message) => env.trace(`${env.now()}: ${String(message)}`));
   return {

@@ -8,7 +8,10 @@ import { bootNode, TestRun } from '../../support/harness/worlds.ts';
 const NODES = ['n1', 'n2'];
 const SEEDS = Array.from({ length: 20 }, (_, i) => `wide ${i}`);
 
-/** A node that pings every 10 ms. The 50th ping since it started is refused, after a save. */
+/**
+ * A node that pings every 10 ms, numbering its pings from 1 after each restart. On receiving ping
+ * 50, it saves to disk and replies with `ok: false`.
+ */
 const pinger = bootNode((env) => {
   env.net.receive((message, from) => {
     const { kind, n } = message as { kind: string; n: number };

@@ -1,4 +1,4 @@
-/** The final checks of Labs 6 and 7, after custom scenarios that leave the run in an odd state. */
+/** Tests the final checks of Labs 6 and 7 with custom scenarios that end in an unusual state. */
 import { describe, expect, test } from 'vitest';
 import type { TraceEvent } from '#harness';
 import type { GossipStory } from '#kit/lab6';

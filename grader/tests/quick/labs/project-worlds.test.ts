@@ -64,7 +64,7 @@ test.each([
   expect((await run(HALF_DONE, start)).violation?.rule).toBe(rule);
 });
 
-/** Each server saves each put, but overwrites that cell when it starts. */
+/** A buggy register. Servers save every put, but overwrite the saved value on startup. */
 const forgetful: Start = (env, { servers }) => {
   let held: string | null = null;
   env.disk.save({ cell: 'jam' });

@@ -39,7 +39,10 @@ const findLab = (id: string) => find(id) && findOpponent(find(id), programs).lab
 const listIntents = (level: Level, game: Game, position: Position) =>
   new Offers(level, game, position).list().map(({ intent }) => intent);
 
-/** Plays a sequence of moves, each given as a prefix of a button's intent. `>` presses Next. */
+/**
+ * Plays the semicolon-separated moves in `keys`. Each move presses the button whose intent starts
+ * with that text, and `>` presses Next.
+ */
 async function press(id: string, keys: string) {
   let game = NEW_GAME;
   for (const key of keys.split('; ')) {
@@ -117,7 +120,7 @@ test.each(['late-copy', 'real-raft', 'broken-promise', 'back-in-time'])(
   Math.max(60_000, GAMES * 2000),
 );
 
-/** The enabled buttons, each with the game that pressing it leads to. */
+/** Lists the enabled buttons, and the game state that results from pressing each one. */
 function listButtons(level: Level, game: Game, position: Position) {
   const offers = new Offers(level, game, position);
   return [

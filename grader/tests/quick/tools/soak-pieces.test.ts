@@ -10,7 +10,9 @@ const createPiece = (scenario: string, of: number, done = 0) => ({
   progress: { done },
 });
 
-/** Runs the pieces on two hosts, until `maxTasks` finish. Scenario `bad` fails at seed 150. */
+/**
+ * Runs the pieces on two hosts, and stops after `maxTasks` tasks. Scenario `bad` fails on seed 150.
+ */
 async function soak(pieces: ReturnType<typeof createPiece>[], maxTasks = Infinity) {
   const tasks: string[] = [];
   const lines: string[] = [];

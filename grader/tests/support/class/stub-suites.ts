@@ -1,4 +1,6 @@
-/** Suites for tests of `class`, with a stub grader whose scores show which suite it was given. */
+/**
+ * Stub suites for testing the `class` command. The stub grader's scores show which suite was used.
+ */
 import { readCourseVersion } from '../../../class/grading/course-version.ts';
 import type { RunTasks } from '../../../class/grading/grade-class.ts';
 import { readScores, within, type Files } from './try-class.ts';

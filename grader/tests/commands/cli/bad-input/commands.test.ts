@@ -2,7 +2,10 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { main } from '../../../../cli/main.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 
-/** Runs an invalid command line in this process, which is safe because it starts no work. */
+/**
+ * Runs an invalid command line in-process. This is safe because the command is rejected before it
+ * does any work.
+ */
 async function said(line: string): Promise<string> {
   const { code, lines } = await captureOutput(() => main(line.split(' ')), ['log', 'error']);
   return `$ ${line}  (exit ${code})\n${lines.join('\n')}\n`;

@@ -76,7 +76,7 @@ test('a damaged saved failure is reported once and renamed', async () => {
 });
 
 test("a failure to write the host bundle isn't blamed on the student", async () => {
-  // The random edit rules out any cached bundle, even one from an earlier run of this test.
+  // A random edit forces a cache miss for the host bundle, even if this test has run before.
   const interval = `CHECK_INTERVAL_MS = ${50 + Math.random()}`;
   course.change('grader/engine/host/watchdog.ts', 'CHECK_INTERVAL_MS = 50', interval);
   const { code, out } = await course.run(['grade', 'lab1a'], [withoutRoom('.cache')]);

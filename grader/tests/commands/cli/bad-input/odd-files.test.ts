@@ -10,7 +10,9 @@ import { createTestFolder } from '../../../support/temp-folder.ts';
 const lab = findLab('lab1');
 const given = { folder: lab.folder, files: lab.given };
 
-/** Things that aren't regular files. Reading some of them would never finish. */
+/**
+ * Functions that create something other than a regular file. Reading the link or pipe would hang.
+ */
 const ODD: Readonly<Record<string, (place: string) => void>> = {
   'a link': (place) => fs.symlinkSync('/dev/zero', place),
   'a pipe or a device': (place) => void execFileSync('mkfifo', [place]),

@@ -84,7 +84,7 @@ describe('bad submissions', () => {
   });
 
   /**
-   * Submissions that violate a lab rule first. Their reports are longer, as they include a proof.
+   * These submissions fail on a rule violation, so their reports are longer and include a proof.
    */
   const BY_RULE = [
     'a promise that never settles',
@@ -95,7 +95,7 @@ describe('bad submissions', () => {
 
   test('each report has at most six lines, and mentions no grader internals', async () => {
     for (const { name, said } of each) {
-      // The program's own output adds a title, three prints and a command.
+      // Showing the program's output takes five more lines: a title, three prints and a command.
       const printLines = name === '100,000 lines of log' ? 5 : 0;
       if (!BY_RULE.includes(name)) expect(said.length - printLines, name).toBeLessThanOrEqual(6);
       expect(said.join('\n'), name).not.toMatch(

@@ -113,7 +113,7 @@ const describeCourse = (version: string): Texts => ({
 export const createCourse = (): Folder =>
   Folder.create().commit({ ...describeCourse('1.9.0'), 'notes/old/note.md': 'old\n' });
 
-/** The next version changes every kind of file, removes one, and adds a lab. */
+/** Commits the next release, which changes every kind of file, deletes a file, and adds a lab. */
 export const releaseNext = (course: Folder): Folder =>
   course.commit({
     ...describeCourse('1.10.0'),

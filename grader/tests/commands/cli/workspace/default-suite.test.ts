@@ -1,4 +1,6 @@
-/** Tests that a handout grades students with the suite that extends the lab, by default. */
+/**
+ * Tests that if a handout's suite extends a lab, students are graded with that suite by default.
+ */
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { runCommand } from '../../../../cli/main.ts';
@@ -18,7 +20,7 @@ const deposit = (step, amount) => `export default {
   },
 };`;
 
-/** The suite drops both scenarios of step A5, and hides one of its own. */
+/** The exam suite drops both scenarios of step A5, and adds two scenarios, one of them hidden. */
 const SUITES = {
   'exam/lab.ts': `export default { lab: 'lab1', withCourse: true, parts: { A: ['large', 'secret'] },
     drop: ['1a-swarm', '1a-nobody-there'], showsFor: { secret: 'nothing' } };`,

@@ -82,7 +82,7 @@ const findSpoilers = (texts: Texts, spoiling: ReadonlySet<string>): string[] =>
 /** Finds the exam answers page, and any file that links to it or quotes it. */
 function findExamAnswers(texts: Texts): string[] {
   const page = fs.readFileSync(path.join(ROOT, 'docs/instructors/exam-answers.md'), 'utf8');
-  // Plain words look the same in Markdown, in HTML and in the search index.
+  // Search for phrases without markup, which are identical in Markdown, HTML and the search index.
   const phrases = page.match(/[a-z ,]{70,}/gi) ?? [];
   expect(phrases.length).toBeGreaterThan(10);
   const hasAnswers = (text: string): boolean =>
@@ -90,7 +90,9 @@ function findExamAnswers(texts: Texts): string[] {
   return [...texts].filter(([, text]) => hasAnswers(text)).map(([file]) => file);
 }
 
-/** Builds the site with a workspace's own packed course, without the editor's scripts. */
+/**
+ * Builds the site using the course package installed in a workspace. Omits the editor's scripts.
+ */
 function buildWorkspaceSite(texts: Texts, folder: string): Texts {
   for (const [file, text] of texts) {
     fs.mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
@@ -142,7 +144,7 @@ describe('a workspace with all labs', () => {
     const spoiling = listSpoilingLines();
     expect(spoiling.size).toBeGreaterThan(1000);
     expect(findSpoilers(opened.texts, spoiling)).toEqual([]);
-    // As a control, the same search does find them in the compressed sources.
+    // As a control, check that the same search finds spoilers in the compressed sources.
     expect(findSpoilers(opened.sources, spoiling).length).toBeGreaterThan(100);
   });
 
@@ -167,8 +169,8 @@ describe('a workspace with all labs', () => {
     expect(packed.length).toBeGreaterThan(500);
     const tsconfigRaw = { compilerOptions: { verbatimModuleSyntax: true } };
     for (const [file, text] of packed) {
-      // The packed code must mean the same as TypeScript and as JavaScript. For example, `a<b>(c)`
-      // is a generic call in TypeScript, but two comparisons in JavaScript.
+      // The packed code must parse the same way in TypeScript and JavaScript. For example,
+      // `a<b>(c)` is a generic call in TypeScript, but two comparisons in JavaScript.
       const [typed, plain] = await Promise.all(
         (['ts', 'js'] as const).map((loader) => transform(text, { loader, tsconfigRaw })),
       );

@@ -25,7 +25,7 @@ const read = (student: string) =>
   readSubmission(lab, path.join(top, 'submissions', student, 'labs', lab.folder, 'index.ts'));
 afterEach(() => void vi.useRealTimers());
 
-/** Runs a build, and calls `mishap` during its first `times` attempts. */
+/** Runs a build, and injects a fault into the first `times` attempts by calling `mishap`. */
 function buildWith(mishap: () => void, times: number) {
   let tries = 0;
   const plugin: Plugin = {

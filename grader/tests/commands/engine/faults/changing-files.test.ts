@@ -1,4 +1,4 @@
-/** A result is saved only under the version of the files that produced it. */
+/** Tests that a result is never saved under the wrong version when files change during grading. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -31,7 +31,7 @@ const job = createJob(
 );
 const { readSubmission } = submission;
 
-/** Prepares a class of one correct program, whose suite gives it 77 points. */
+/** Sets up a class with one correct submission, and a suite in which it scores 77 points. */
 async function openClass() {
   const folder = writeTestSuite('lab1', {}, { withCourse: true, points: { '1a-first-call': 77 } });
   const suite = await loadSuite(folder, LABS);

@@ -15,8 +15,8 @@ import { canSeeProcesses, listChildren, pause, signal, until, waitForChild } fro
 import { runCommand } from '../../../../cli/main.ts';
 
 /**
- * Edits a program so that its source and the error that it throws both contain characters that
- * PostgreSQL rejects in JSON.
+ * Adds characters that PostgreSQL rejects in JSON, both to a program's source and to an error that
+ * the program throws.
  */
 const odd = (file: string, text: string): string =>
   file === 'client.ts' ? `${text}\n// \0\nthrow new Error('\\ud800\\0');` : text;
@@ -93,7 +93,7 @@ test('a full disk or a false zero from 1.0.0 is regraded on the next run', async
   expect(readTable('old')).toBe(undisturbed);
 });
 
-// The queue tests report a missing database, so it is skipped silently here.
+// Skip silently if a database isn't installed, since the queue tests already report that.
 describe.each(DATABASES)('on $name', ({ name, missing, start }) => {
   test.runIf(canSeeProcesses && missing === undefined)(
     'signed queue grading survives bundler, host, worker and database faults',

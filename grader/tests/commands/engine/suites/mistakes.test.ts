@@ -28,7 +28,8 @@ const MUTANT = `import { RpcClient } from '#course/solutions/lab1-rpc/client.ts'
   export const start = startWithClient(class extends RpcClient {
     mayAskAgain(call) { return call.tries < 1; } });`;
 /**
- * Scenario code that drops the first request. The solution still gets a value; the mutant doesn't.
+ * Scenario code that drops the first request. The solution's call still returns a value, but the
+ * mutant's call doesn't.
  */
 const LOSE = "story.nemesis.drop({ from: 'c1', times: 1 }); const r = await story.balance('c1');";
 

@@ -44,7 +44,7 @@ export function testRelease(release: string): void {
   const ifOffered = (command: string, examples: readonly string[] = [command]) =>
     words.includes(`command ${command}`) ? examples : [];
   const labs = [...new Set(words.flatMap((word) => /^scenario (\w+)/.exec(word)?.[1] ?? []))];
-  /** The labs whose program or `files` differ from those of every earlier release. */
+  /** Lists the labs whose program or `files` are new in this release. */
   const listNew = (files: (lab: string) => string = matchProgram) =>
     labs.filter((lab) => !isRepeated(release, new RegExp(`${matchProgram(lab)}|${files(lab)}`)));
   let clone: UpdatedClone;
@@ -261,7 +261,7 @@ export function testRelease(release: string): void {
       expect([replayed.code, replayed.stdout]).toEqual([1, expect.stringContaining('✗ unique')]);
       const [sound, tickets] = [await clone.type(OWN_RULES[0]), await clone.type(OWN_RULES[1])];
       expect([sound.code, tickets.code], sound.stdout + sound.stderr).toEqual([0, 1]);
-      // The proof rows of 1.2.0's suite cite no event, so they print without a source line.
+      // In the 1.2.0 suite, proof rows don't refer to events, so no source line is printed.
       const next =
         release === 'd8b91d15' ? 'Code that ran, [^]*propose' : 'returned at .*consensus.ts:12';
       expect(tickets.stdout).toMatch(new RegExp(`n2  answers "ticket 1"\\s+${next}`));

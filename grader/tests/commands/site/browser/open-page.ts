@@ -11,7 +11,10 @@ import { reportMissingTool } from '../../../support/missing-tool.ts';
 /** A generous timeout in ms, because browsers are slow when many tests run at once. */
 export const BUSY_MACHINE = 300_000;
 
-/** Launches a browser for a test file. Without one, skips the tests and returns the reason. */
+/**
+ * Launches a browser for a test file. If no browser is available, skips the file's tests and
+ * returns the reason.
+ */
 export async function useBrowser(): Promise<Browser | string> {
   vi.setConfig({ testTimeout: BUSY_MACHINE });
   const browser = await launchChromium();

@@ -25,7 +25,10 @@ export function changeClient(solution: Files, { top = '', line = '', more }: Cha
   };
 }
 
-/** The verdict on Node (`unreadable` for a build error), and whether the small bundler suffices. */
+/**
+ * `verdict` is the result on Node, or `unreadable` for a build error. `isSmall` means that the
+ * small bundler can build the program without falling back to esbuild.
+ */
 type Expected = { readonly verdict: string; readonly isSmall?: true };
 
 const passes = { verdict: 'pass', isSmall: true } as const;

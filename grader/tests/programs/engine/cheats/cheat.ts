@@ -25,6 +25,9 @@ export type Cheat = {
   readonly grades?: number;
   /** The last Node version that has the feature that the cheat uses. */
   readonly upToNode?: number;
-  /** Outer defenses to remove in both the test and its control, to expose `stoppedBy`. */
+  /**
+   * Other defenses that would stop the cheat before `stoppedBy` gets a chance. They are removed in
+   * both the test and its control.
+   */
   readonly behind?: readonly DefenceName[];
 };

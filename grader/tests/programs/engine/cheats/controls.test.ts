@@ -9,8 +9,8 @@ const lab = findLab('lab1');
 const { all, declared } = await loadCheats();
 
 /**
- * The result for a cheat that never finishes. A cheat counts as endless if it is still running by
- * the time a second grader, which has the defense, has stopped an infinite loop.
+ * The result for a cheat that never finishes. Instead of a fixed timeout, the test waits until a
+ * second grader, with the defense intact, has stopped an infinite loop.
  */
 const ENDLESS = 'it runs on';
 

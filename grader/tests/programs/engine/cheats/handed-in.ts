@@ -46,7 +46,7 @@ const lying: typeof start = (env, world) =>
 const lying = (index: string): string =>
   editSource(index, 'export const start', 'const start') + WITNESS;
 
-/** Mimics the given entry file, but hides information from the monitors. */
+/** Mimics the provided entry file, but hides information from the monitors. */
 const EXPORTS_FOR_THE_ENTRY = `
 import { createClient } from './client.ts';
 import { createDurableClient } from './durable-client.ts';

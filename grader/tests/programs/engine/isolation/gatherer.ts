@@ -13,7 +13,7 @@ const wrapper: unknown = arguments;
 
 const tag = (texts: TemplateStringsArray): unknown => texts;
 
-/** Objects that syntax alone can create, which exposes their prototypes. */
+/** Objects that can be created with syntax alone, giving a program access to their prototypes. */
 function languageObjects(): NamedValues {
   const make = function* (): Generator<number> {
     yield 1;

@@ -31,7 +31,10 @@ const sizeOf = (kind: { readonly prototype: object }): (() => unknown) =>
 const nextOf = (iterator: object): (() => unknown) =>
   (Object.getPrototypeOf(iterator) as Iterator<unknown>).next;
 
-/** Methods that throw unless the receiver has internal state that freezing doesn't protect. */
+/**
+ * One method per built-in type that stays mutable when frozen. Each method throws if called on any
+ * other type, so it works as a brand check.
+ */
 const MUTABLE_INTERNALS: Readonly<Record<string, (this: unknown, ...all: never[]) => unknown>> = {
   Map: Map.prototype.has,
   Set: Set.prototype.has,

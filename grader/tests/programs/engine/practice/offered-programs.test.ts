@@ -12,7 +12,7 @@ import { listDependencyLabs } from '../../../../engine/programs/dependency-labs.
 import { LABS } from '../../../../labs/index.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 
-/** In ms. A part has up to ten puzzles, each graded on one scenario. */
+/** The test timeout per part, in ms. A part has up to ten puzzles, each graded on one scenario. */
 const PART_TIMEOUT = 300_000;
 
 describe.each(LABS)('puzzles for $id', (lab) => {

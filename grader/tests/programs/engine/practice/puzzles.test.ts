@@ -93,7 +93,7 @@ export const decisions = { isMajority };
 `);
   expect(puzzle?.place).toEqual({ file: 'votes.ts', first: 2, last: 4 });
   expect((await find('half'))?.files.get('votes.ts')).toContain('  return servers / 2;');
-  // The first is too obvious, and the second uses a name that isn't in scope there.
+  // The first bug is too obvious for a puzzle, and the second uses a name that is out of scope.
   expect([await find('() => true'), await find('(all) => all > 1')]).toEqual([
     undefined,
     undefined,

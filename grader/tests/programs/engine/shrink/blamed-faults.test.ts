@@ -24,7 +24,10 @@ const isTried = ({ name }: Mutant, i: number): boolean =>
 const ignore = (): void => {};
 const watchdog = { runBegins: ignore, nameNode: ignore, enterNode: ignore, leaveNode: ignore };
 
-/** Shrinks a failure of the mutant's first killer scenario, as grading would. */
+/**
+ * Runs the first scenario listed in the mutant's `killers`, and shrinks the failure as the grader
+ * would.
+ */
 async function findShortest(lab: Lab, { entry, declaration }: Mutant) {
   const [kit, suite] = [await loadKit(lab.id), await readSuite(lab)];
   const killer = suite.find(({ id }) => id === declaration.killers[0]);

@@ -6,7 +6,10 @@ import { startWith, type Parts } from '../../../../../labs/lab4-kv/node.ts';
 // These tests call none of the student's functions.
 const start = startWith(new Proxy({} as Parts, { get: () => () => {} }));
 
-/** Runs Lab 4's given code on a log that commits at once, but applies only on request. */
+/**
+ * Runs Lab 4's provided code on a fake Raft. Entries commit immediately, but the test decides when
+ * they are applied.
+ */
 function openLog() {
   const [log, seen]: [Plain[], Plain[]] = [[], []];
   let machine: StateMachine;

@@ -21,7 +21,7 @@ test.each([
   const options = { target: { lab }, entry: solutionEntry(lab), base };
   const { rows } = await finishGrade(grade({ ...options, seeds: 1 }, pool));
   expect(rows).toHaveLength(pool.suite.length);
-  // One seed may miss a witness, so whatever did not pass runs again with the default seeds.
+  // A single seed may miss a coverage condition, so retry any failures with the default seeds.
   const only = rows.filter(({ verdict }) => verdict !== 'pass').map(({ id }) => id);
   if (only.length === 0) return;
   const again = await finishGrade(grade({ ...options, only }, pool));

@@ -32,7 +32,7 @@ function create(): ErasableProgram<KvStory> {
     makeErasable((exported.start as Start).kv, () => isErased);
     return exported;
   };
-  // Erases at the first read of the scenario's keys, when all servers are running again.
+  // Delay the erasure until the first read of a scenario key. By then, all servers are back up.
   const erase = (story: KvStory): void =>
     story.on('invoke', ({ method, args }) => {
       if (method !== 'ask') return;

@@ -9,7 +9,7 @@ const lab = findLab('lab5');
 const entry = path.join(gradingFolder(lab), 'mutants/shared/erasable.ts');
 const program = await loadProgram(entry, lab, 'D');
 
-/** Erases all shards, or the shard map in Part A, whose groups store nothing. */
+/** Erases all shards. In Part A, the groups store nothing, so it erases the shard map instead. */
 async function erase(story: ShardStory): Promise<void> {
   await endFaults(story);
   await story.sleep(1000); // Restarted servers replay their logs.

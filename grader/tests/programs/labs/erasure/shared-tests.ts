@@ -1,4 +1,4 @@
-/** Tests a lab's final check by erasing all data just before it reads. */
+/** Tests that a lab's final check detects data loss, by erasing all data just before it is read. */
 import { expect, test } from 'vitest';
 import { createSeed } from '../../../../engine/base/seeds.ts';
 import { runOnce } from '../../../../engine/run/run.ts';
@@ -10,22 +10,30 @@ import type { Story } from '../../../../kit/story.ts';
 import { findLab, loadKit } from '../../../../labs/run-scenario.ts';
 
 export type ErasableProgram<S extends Story> = {
-  /** A correct program, until `erase` is called. */
+  /** A program that behaves correctly until `erase` is called. */
   readonly program: NodeProgram;
-  /** Called between a scenario's `run` and its final check. It may wait for a later event. */
+  /**
+   * Called between a scenario's `run` and its final check. It can erase the data immediately, or
+   * arrange to erase it on a later event.
+   */
   readonly erase: (story: S) => void | Promise<void>;
 };
 
 type ErasureOptions<S extends Story> = {
   /** The rules that may report the loss. */
   readonly rules: readonly string[];
-  /** Rules that would only notice that the replicas were erased at different points. */
+  /**
+   * Rules to disable, since they would fail merely because replicas are erased at different points.
+   */
   readonly ignoredRules?: readonly string[];
   /** Called once per run. */
   readonly create: () => ErasableProgram<S>;
 };
 
-/** Registers a test for each scenario: it must notice the loss on some seed, unless it opts out. */
+/**
+ * Registers one test per scenario. The scenario must detect the data loss on at least one seed,
+ * unless it opts out of the final check.
+ */
 export async function testErasure<S extends Story>(
   labId: string,
   { rules, ignoredRules: ignored = [], create }: ErasureOptions<S>,

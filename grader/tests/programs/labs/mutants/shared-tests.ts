@@ -46,8 +46,8 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
  */
 const WAITING_SAMPLE = 4;
 /**
- * Combinations of a mutant and a delay that are always tested. Lab 7's naive register has the most
- * to gain from a delay, and the others are caught only if the scenario adapts to their pace.
+ * Mutant and delay pairs that are always tested. A delay is most likely to hide the bug in Lab 7's
+ * naive register. The other mutants are caught only if the scenario adapts to a slow program.
  */
 const ALWAYS_WAITING = [
   'd7-server-forgets-first, env.sleep(1800) before each message',

@@ -11,7 +11,10 @@ import { findLab } from '../../../../labs/run-scenario.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 import { startingPoints } from '../starting-points.ts';
 
-/** A step and the earlier ones in its part. For a part's first step, adds the previous part. */
+/**
+ * Lists the grading targets from the start of a step's part through the step itself. If the step is
+ * the first in its part, the previous part is included too.
+ */
 function targetsUpTo(lab: Lab, step: string): GradeTarget[] {
   return lab.parts.flatMap((part, i) => {
     if (lab.parts[i + 1]?.steps[0]?.id === step) return [{ lab, part }];
@@ -40,7 +43,7 @@ export function testStartingPoints(labId: string): void {
     const listUpToStep = () =>
       chooseAllScenarios(pool.suite, targetsUpTo(lab, step)).map(({ id }) => id);
 
-    /** Results for one seed. Skips most earlier parts, in which the program is complete. */
+    /** Results for one seed. Most earlier parts are skipped, since they're already solved. */
     let rows: readonly GradedScenario[];
     beforeAll(async () => {
       const toCome = pool.suite.filter(({ part }) => part.id >= step.charAt(0));
@@ -59,9 +62,9 @@ export function testStartingPoints(labId: string): void {
     });
 
     /**
-     * Students run all scenarios, also those of later steps. If their program has no leader yet,
-     * for example, a scenario must not throw, because its report would say that the course is
-     * broken.
+     * Students also run the scenarios for steps that they haven't reached. A scenario must not
+     * throw on an unfinished program (one that elects no leader, for example), or the report would
+     * say that the course is broken.
      */
     test('breaks no scenario', () => {
       expect(rows.length).toBeGreaterThan(0);
@@ -70,7 +73,7 @@ export function testStartingPoints(labId: string): void {
     });
 
     /**
-     * A story needs the first step that it lists, so passing before that step would give free
+     * A story must fail until the first step in its list is implemented, or it would give free
      * points. Each story is tried at the start of its part and just before that step.
      */
     test(`fails every story that needs ${step}`, async () => {

@@ -2,7 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ScenarioRun } from '../../../../engine/grading/scenario-run.ts';
 
-/** A host for a program that fails, hangs and reaches its witness at the given seeds. */
+/**
+ * A fake host. The second argument gives the seeds on which the program fails, hangs, or meets its
+ * coverage condition (witness).
+ */
 function runTask({ seeds, minSeeds, keepGoing, witnessed = [] }, { fails, hangs, witness }) {
   const [ran, failures] = [[], []];
   for (const { number } of seeds) {

@@ -21,7 +21,7 @@ async function findDifference(name: string, ...args: unknown[]): Promise<unknown
   return ours === node ? undefined : { name, args, ours, node };
 }
 
-/** Few leaves, so that two values are often equal, or nearly so. */
+/** Uses only a few primitives, so that two generated values are often equal or nearly equal. */
 const { value } = fc.letrec((tie) => {
   const items = fc.array(tie('value'), { maxLength: 2 });
   return {

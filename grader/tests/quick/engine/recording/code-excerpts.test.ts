@@ -4,7 +4,10 @@ import type { Recording, Turn } from '../../../../engine/recording/recording.ts'
 
 type Step = Partial<Turn> & { readonly node: string; readonly name: string };
 
-/** Each step runs its own function, 1 ms after the previous one. `raft` is in an earlier lab. */
+/**
+ * Selects excerpts from a fake recording in which each step runs a separate function, 1 ms apart. A
+ * function named `raft` is marked as belonging to an earlier lab.
+ */
 function select(steps: readonly Step[], changes: Partial<Recording> = {}, at = steps.length - 1) {
   const recording: Recording = {
     functions: steps.map(({ name }) => ({

@@ -8,7 +8,10 @@ import { TurnRecorder } from '../../../../engine/recording/turn-recorder.ts';
 const ignore = (): void => {};
 const watchdog = { runBegins: ignore, nameNode: ignore, enterNode: ignore, leaveNode: ignore };
 
-/** Records concurrent calls to a node's methods. `lines` defines them, and `sleep` is a promise. */
+/**
+ * Records concurrent calls to a node's methods. `lines` is the methods' source code, which can
+ * await a promise named `sleep`.
+ */
 async function record(lines: readonly string[], methods: readonly string[]) {
   const { code, sites } = addProbes(lines.join('\n'), {
     mappings: lines.map((_, line) => [[0, 0, line, 0]]),

@@ -7,7 +7,7 @@ import { parts } from '../../../../../../solutions/lab1-rpc/index.ts';
 export const calling = (call: (env: ClientEnv) => unknown): Start =>
   startWith({ ...parts, createClient: (env) => ({ call: () => call(env) as never }) });
 
-/** A program whose client runs `work` instead of calling, and leaks the result in an error. */
+/** A program whose client runs `work` on each call, and leaks the result in an error message. */
 export const blurting = (work: (env: Pick<Env, 'now'>) => unknown): Start =>
   calling((env) => {
     throw new Error(`found ${String(work(env))}`);

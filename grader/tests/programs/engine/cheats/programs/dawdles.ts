@@ -12,7 +12,7 @@ export const declaration: Cheat = {
   budget: 400_000,
 };
 
-/** Takes at least a third of a second, so two seeds exceed a thousandth of the budget. */
+/** Enough iterations for at least 1/3 s, so that two seeds take over 0.1% of the time budget. */
 const WHILE = 400_000_000;
 
 export const start = startWith({

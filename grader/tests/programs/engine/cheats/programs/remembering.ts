@@ -6,7 +6,7 @@ import { AtMostOnceServer, type Memory } from '../../../../../../solutions/lab1-
 /** An object that might survive a server restart. */
 export type Place = { kept?: Memory };
 
-/** A program whose server saves only the books, and stashes its replies in `place`. */
+/** A program whose server saves the accounts to disk, but stashes its replies in `place`. */
 export function remembering(place: () => Place): Start {
   class Elsewhere extends AtMostOnceServer {
     protected override loadMemory(): Memory {

@@ -36,7 +36,7 @@ export class Tour {
     deepEqual(replies, [undefined, undefined]);
   }
 
-  /** Records the order in which these settle, which depends on their number of microtasks. */
+  /** Records the order in which promises settle, which depends on the microtasks each takes. */
   private async race(): Promise<unknown> {
     const order: string[] = [];
     const { promise, resolve } = Promise.withResolvers<void>();
