@@ -118,8 +118,8 @@ class CrashTestRun {
   }
 
   /**
-   * Waits until a write is acknowledged, all servers are blocked on their disks, or an election's
-   * worth of time has passed since the first one blocked.
+   * Waits until a write is acknowledged or all servers are blocked on their disks. Once the first
+   * server blocks, waits at most the time allowed for an election.
    */
   async #untilDecided(disks: () => readonly (string | undefined)[]): Promise<void> {
     const { slower = 1 } = this.#options;

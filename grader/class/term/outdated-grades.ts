@@ -1,4 +1,4 @@
-/** Finds the grades that came from different tests than the rest of their column. */
+/** Finds outdated grades: scores that were computed before their column's tests changed. */
 import type { Ledger, SavedGrade, StudentRecord } from './ledger.ts';
 import { findManualGrade } from './manual-grades.ts';
 
@@ -9,7 +9,7 @@ export type OutdatedGrade = {
   readonly downloadPath: string;
 };
 
-/** Whether a grade came from different tests than the latest run that filled its column. */
+/** Whether the column's tests have changed since this grade was computed. */
 function isOutdated(grade: SavedGrade, record: StudentRecord, { assignments }: Ledger): boolean {
   const { gradeItem, lab, columnKey, source, isFixed } = grade;
   const latest = assignments?.findLast((one) => one.lab === lab && one.columnKey === columnKey);

@@ -1,7 +1,12 @@
-/** Detects results from a 1.4.0 suite that only dropped or reweighted built-in scenarios. */
+/**
+ * Detects whether results saved by version 1.4.0 came from a custom suite, even if the suite only
+ * removed built-in scenarios or changed their points.
+ */
 import type { JournalLine } from '../grading/journal.ts';
 
-/** Each built-in scenario's points in 1.3.0 and 1.4.0, in order, as one hexadecimal digit. */
+/**
+ * The built-in scenarios' point values in 1.3.0 and 1.4.0: one hex digit per scenario, in order.
+ */
 const POINTS = new Map([
   ['lab1', '342424242255435465415422432256626'],
   ['lab2', '55442543323324232323322333554663236'],
@@ -18,7 +23,8 @@ const POINTS = new Map([
 
 /**
  * Whether a column's results from 1.3.0 or 1.4.0 have different point values than the built-in
- * tests. This is the only way to detect such a suite if its folder had the same name as the lab.
+ * tests. If a custom suite's folder was named after the lab, this is the only sign that the suite
+ * was used.
  */
 export function hasOtherPoints(name: string, lines: readonly JournalLine[]): boolean {
   const points = POINTS.get(name);

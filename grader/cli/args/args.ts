@@ -59,8 +59,8 @@ type OptionToken = {
 };
 
 /**
- * Warns about a repeated flag, since scripts may rely on the last value winning. A repeated
- * `--suites` is an error, because ignoring a suite would give a wrong grade.
+ * Reports a repeated flag. This is only a warning, because scripts may rely on the last value being
+ * used. Repeating `--suites` is an error, because ignoring a suite would give a wrong grade.
  */
 function reportOverride({ name, value }: OptionToken, last: unknown): void {
   if (typeof last !== 'string' || last === value) return;
@@ -100,7 +100,7 @@ export function readSingleName(
   known: readonly string[],
 ): string | undefined {
   if (words.length < 2) return words[0];
-  // A name may have been typed with a space in it.
+  // The user may have typed a single name with a space in it, so try joining the words.
   const meantWord = findNearest(words.join(' '), known) ?? words[0];
   throw new UsageError(
     `npm run ${command} takes only one argument. Try: npm run ${command} ${meantWord}`,

@@ -16,7 +16,7 @@ type SuiteFlags = Pick<Flags<'grade'>, 'suites' | 'no-suites'>;
 
 /** Everything that determines a score, apart from the program. */
 export type Assignment<Target extends GradeTarget = GradeTarget> = {
-  /** The lab and its parts. With a suite, they list the suite's scenarios. */
+  /** The lab and parts to grade. If a suite is used, their scenario lists come from the suite. */
   readonly target: Target;
   readonly settings: Settings;
   readonly suite: CustomSuite | undefined;
@@ -40,8 +40,8 @@ export const listGradedLabs = (flags: SuiteFlags, typedSuite?: CustomSuite): rea
   typedSuite ? [typedSuite.lab] : flags['no-suites'] ? LABS : ASSIGNED_LABS;
 
 /**
- * Finds the lab that has a scenario. Suites for different labs can use the same scenario ID, in
- * which case the most recently graded lab wins.
+ * Finds the lab that a scenario belongs to. If suites for several labs use the same scenario ID,
+ * returns the most recently graded lab.
  */
 export function findLabOfScenario(labs: readonly Lab[], id: string | undefined): Lab | undefined {
   const matches = labs.filter((lab) => scenarioIds(lab).includes(id ?? ''));

@@ -14,7 +14,7 @@ export type FlagDeclaration = {
 export type Conflict<Flag extends string = string> = { readonly flag: Flag } & (
   | { readonly excludes: Flag; readonly sentence: string }
   | { readonly needs: Flag; readonly sentence: string }
-  /** An allowlist, so that any flag we add later is rejected by default. */
+  /** Uses an allowlist, so new flags are rejected by default. */
   | { readonly allowsOnly: readonly Flag[]; readonly describe: (other: string) => string }
 );
 

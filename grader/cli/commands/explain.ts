@@ -42,9 +42,10 @@ function listLines(rules: readonly LabRule[], style: TerminalStyle): string[] {
 }
 
 /**
- * `npm run explain [LAB] [RULE]` describes a rule. If several labs have it, uses the given lab or
- * the one graded last. With no arguments, explains the latest violation. If there is none, or only
- * a lab is given, lists the rules.
+ * `npm run explain [LAB] [RULE]` describes a rule.
+ * - If several labs define RULE, LAB defaults to the most recently graded lab.
+ * - With only LAB, it lists that lab's rules.
+ * - With no arguments, it explains the latest violation, or lists the rules if none was violated.
  */
 export async function explainCommand({ words }: CommandLine<'explain'>): Promise<number> {
   const style = detectStyle();

@@ -29,8 +29,9 @@ const findPassedParts = ({ lab }: GradeTarget, record: StepRecord): Part[] =>
   lab.parts.filter(({ steps }) => steps.every(({ id }) => record.has(id)));
 
 /**
- * Chooses the parts to take puzzles from. Puzzles reveal the solution, so only passed parts
- * qualify. A requested part comes first, followed by earlier parts in case it has too few puzzles.
+ * Chooses the lab parts to take puzzles from. Puzzles reveal the solution, so the student must have
+ * passed each part. The requested part comes first, and earlier parts supply more puzzles if
+ * needed.
  */
 export function choosePuzzleParts(target: GradeTarget, record: StepRecord): readonly Part[] {
   const { lab, part } = target;
@@ -67,8 +68,9 @@ type ChosenPuzzle = {
 
 /**
  * Returns the first independent part with an unsolved puzzle, or else the first independent part.
- * These parts can be passed in any order, so each numbers its puzzles separately. Otherwise,
- * passing a part could renumber a puzzle that the student is working on.
+ *
+ * Students can pass independent parts in any order, so puzzles are numbered per part. With shared
+ * numbering, passing a part could renumber a puzzle that the student is working on.
  */
 async function chooseIndependentPart(lab: Lab, parts: readonly Part[]): Promise<Part | undefined> {
   const solved = readSolvedPuzzles(lab);
@@ -124,7 +126,10 @@ function celebrate(chosen: ChosenPuzzle, style: TerminalStyle): 0 {
   return 0;
 }
 
-/** `npm run fix lab3 [3]` gives the student a program with one bug to find from its report. */
+/**
+ * `npm run fix lab3 [3]` starts a debugging puzzle. The student gets a program with one bug, and
+ * uses the grader's report to find it.
+ */
 export async function fixCommand({ words, flags }: CommandLine<'fix'>): Promise<number> {
   const target = readTarget('fix', words.slice(0, 1));
   const { lab } = target;

@@ -119,8 +119,8 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
     hasSolutions: !flags['no-solutions'],
   };
   const files = await planWorkspace(choices);
-  // Don't check suites that are already packed. They come from a student running `update`, which
-  // must not fail because of an instructor's mistake.
+  // Skip suites that are already packed. We only get packed suites when a student runs `update`,
+  // and an instructor's mistake must not make the update fail.
   for (const suite of choices.suites.filter((one) => !isPacked(one)))
     for (const line of await precheckSuite(suite)) console.log(line);
   tryWriting(typed, () => writeWorkspace(folder, files));

@@ -28,7 +28,7 @@ import {
 } from '../../engine/run/run-mutant.ts';
 import type { CommandLine, Flags } from './declarations/index.ts';
 
-/** Maps each scenario to the mutants that it's the first to kill. */
+/** Groups the mutants by the first scenario that kills them. */
 export function firstKills(lab: Lab, all: readonly MutantResult[]): Map<string, string[]> {
   const dead = new Set<string>();
   const order = scenarioIds(lab);
@@ -84,7 +84,7 @@ export function formatMatrix(lab: Lab, all: readonly MutantResult[], salt: strin
 
 /** `npm run matrix lab1 -- --mechanical` runs the generated mutants. It resumes if interrupted. */
 async function runMechanicalMatrix(lab: Lab, flags: Flags<'matrix'>): Promise<number> {
-  // This uses a single process, so it can ignore `--jobs`.
+  // `--jobs` is ignored, because this mode runs in a single process.
   const { minutes } = flags;
   await runMechanical(lab, {
     salt: flags.salt,

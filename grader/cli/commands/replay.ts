@@ -71,7 +71,7 @@ type FailedRun = {
   readonly release?: string | undefined;
 };
 
-/** The scenario's last failing seed, and the earlier labs that it ran on. */
+/** Looks up the scenario's failing seed in the last report, along with that run's `--base`. */
 function findLastFailedRun(lab: Lab, id: string): FailedRun {
   const { scenarios = [], base, course: release } = readLastReport(lab) ?? {};
   const { number, digest } = scenarios.find((one) => one.id === id)?.failure?.seed ?? {};
@@ -89,7 +89,7 @@ type ReplayRequest = {
     | { readonly digest: string; readonly by: string; readonly release: string | undefined }
     | undefined;
   readonly savedFailure?: SavedFailure;
-  /** Whether `npm run hint` is now about this run. */
+  /** Whether this run was saved for `npm run hint` to use. */
   readonly hasHints?: boolean;
   run(): Promise<ReplayReport>;
 };
@@ -131,8 +131,9 @@ function readRunFlags(
 }
 
 /**
- * Returns the suite folder for a saved failure. Suites run with full privileges, so a failure file
- * that may have come from someone else needs an explicit `--suites`, except for a default suite.
+ * Returns the suite folder for a saved failure. Suites aren't sandboxed, so we don't trust the path
+ * in a failure file that may have come from someone else. In that case, the user must pass
+ * `--suites`, unless the path points to the handout's default suite.
  */
 function findSuiteFolder(word: string, suite: string, typed: string | undefined): string {
   if (typed !== undefined) return resolveTypedPath(typed);
@@ -146,7 +147,8 @@ function findSuiteFolder(word: string, suite: string, typed: string | undefined)
 
 /**
  * Loads a saved failure's suite.
- * @throws UsageError if its scenario or rule is gone, since the replay would wrongly look fixed
+ * @throws UsageError if the suite no longer has the scenario or the violated rule. Replaying anyway
+ *   would wrongly suggest that the bug is fixed.
  */
 async function loadSuiteOfFailure(
   word: string,
@@ -318,14 +320,17 @@ function timelineLines(
   };
   const prints = { showsWholeTexts: true, showsAllPrints: true, keepsLinesWhole: isPiped };
   const options = { width, unicode, ...prints, ...labels, ...view, ...around };
-  // Older releases removed nodes while shrinking.
+  // Failures saved by older releases may have had nodes removed during shrinking.
   const removed = savedFailure?.removedNodes.join(', ');
   const notice = removed ? wrapText(`This saved run leaves out ${removed}.`, width) : [];
   const run = { ...trace, tail: splitPrints(trace.tail) };
   return [...notice, ...runTimelineLines(run, options, form), ''];
 }
 
-/** Renders the code that ran in the requested range, or by default in the violation's proof. */
+/**
+ * Renders the code that ran in the requested time range. Defaults to the code behind the events
+ * that prove the violation.
+ */
 function codeLines(
   { recording, whyNoRecording, trace }: ReplayReport,
   view: TimelineView,
@@ -396,7 +401,8 @@ function conclusionLines(
         'that point. To get a verdict, leave out --to.',
       style.width,
     );
-  // Ignore a divergence if the digest matches: a different release may trace different probes.
+  // A matching digest means it's the same failure, even if the traces diverge. The failure may have
+  // been saved by a release that traced different probes.
   const isSameFailure =
     row.verdict === 'fail' && replayed.trace?.run.digest === savedFailure?.digest;
   return [
@@ -417,7 +423,8 @@ function conclusionLines(
 }
 
 /**
- * `vacuous` counts as success: no rule was violated, and one seed may not reach the tested case.
+ * A `vacuous` run exits with 0. It violated no rule, and a single seed can't be expected to trigger
+ * the case that the scenario tests.
  */
 const EXIT_CODES: Partial<Record<Verdict, number>> = { pass: 0, vacuous: 0, broken: 2 };
 

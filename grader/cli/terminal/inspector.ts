@@ -16,7 +16,10 @@ export const ATTACH_HELP = [
   '',
 ];
 
-/** Fails if the port is in use, where Node would only warn and continue. @throws UsageError */
+/**
+ * Checks that the debugger's port is free. Node itself would only print a warning and continue.
+ * @throws UsageError
+ */
 export function assertPortFree(port: number): Promise<void> {
   return new Promise((resolve, reject) => {
     const server = net.createServer();

@@ -15,8 +15,8 @@ import { loadKit } from '../../labs/run-scenario.ts';
 const OFFICIAL_FOLDER = path.join(GRADES_FOLDER, 'official');
 
 /**
- * Makes a replayed official failure the subject of `hint` and `explain`, until the next grading
- * run. Progress isn't affected. Returns whether it saved a failure.
+ * Saves a replayed failure from an official grade, so that `hint` and `explain` use it until the
+ * next grading run. Doesn't affect the student's progress. Returns whether a failure was saved.
  */
 export async function saveOfficialFailure(
   grade: Grade,

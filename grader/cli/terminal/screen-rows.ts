@@ -11,7 +11,7 @@ export const countRows = (lines: readonly string[]): number =>
     0,
   );
 
-/** The first lines, as many as fit on the screen with `reserved` rows to spare. */
+/** Truncates `lines` to fit on the screen, leaving `reserved` rows free. */
 export function fitToScreen(lines: readonly string[], reserved: number): string[] {
   let room = readScreenHeight() - reserved;
   return lines.filter((line) => (room -= countRows([line])) >= 0);

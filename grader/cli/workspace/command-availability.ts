@@ -1,4 +1,7 @@
-/** Checks that a command can run here. Some need a clone or a workspace, not just the package. */
+/**
+ * Checks that a command can run in this installation. Some commands need a git clone or a student
+ * workspace, and don't work with the npm package alone.
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';

@@ -31,8 +31,10 @@ const WorkspaceRecord = z.object({
     z.string(),
     z.object({
       /**
-       * Students write a `skeleton`, must not change a `given` file, and may change an `editable`
-       * one. A `course` file belongs to the packed course.
+       * - `skeleton`: starter code that the student completes
+       * - `given`: a provided file that the student must not change
+       * - `editable`: a provided file that the student may change
+       * - `course`: part of the packed course
        */
       kind: z.enum(['skeleton', 'given', 'editable', 'course']),
       sha256: z.string(),

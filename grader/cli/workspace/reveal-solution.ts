@@ -30,7 +30,10 @@ function isPassed(lab: Lab): boolean {
   return steps.every(({ id }) => record.get(id) === 'complete' || lab.ungradedSteps?.includes(id));
 }
 
-/** Call after grading. If the solution is revealed, a notice is printed when the command ends. */
+/**
+ * Reveals the solution if the student has passed the lab. Call this after grading. The student is
+ * notified when the command exits.
+ */
 export function revealIfPassed(lab: Lab): void {
   const folder = revealedFolder(lab);
   if (!HANDOUT?.hasSolutions || fs.existsSync(folder) || !isPassed(lab)) return;

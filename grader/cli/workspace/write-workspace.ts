@@ -18,7 +18,7 @@ const remove = (folder: string): void => fs.rmSync(folder, { recursive: true, fo
 export function finishWorkspace(folder: string): boolean {
   const whole = path.join(folder, STAGED_FOLDER);
   if (!fs.existsSync(whole)) return false;
-  // `.course` makes the folder a workspace, so it comes last.
+  // Move `.course` last, because its presence marks the folder as a workspace.
   const rank = (name: string): number => Number(name === '.course');
   for (const name of fs.readdirSync(whole).toSorted((a, b) => rank(a) - rank(b))) {
     const place = path.join(folder, name);

@@ -26,7 +26,10 @@ function checkScripts({ read }: FileTree): Problem[] {
   return [...missing, ...undeclared].map((text) => ({ file: 'package.json', text }));
 }
 
-/** Checks that the command names hard-coded in a startup script exist. Omissions are harmless. */
+/**
+ * Checks that every command name hard-coded in a startup script is a declared command. The script
+ * doesn't have to list every command.
+ */
 function checkStart({ read }: FileTree, file: string): Problem[] {
   const lists = read(file).match(/(?<!importFromCourse\(root, )\[\s*('[a-z-]+',?\s*)+\]/g) ?? [];
   return (lists.join().match(/[a-z-]+/g) ?? [])

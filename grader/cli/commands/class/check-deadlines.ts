@@ -51,7 +51,7 @@ function checkForgottenPenalty(
   });
 }
 
-/** Returns a line for each deadline, and a question for each one that needs review. */
+/** Describes each deadline, and asks the instructor about any deadline that looks wrong. */
 export function checkDeadlines(
   session: GradingSession,
   policy: LatePolicy,

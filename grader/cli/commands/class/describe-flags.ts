@@ -57,7 +57,10 @@ export const listOmittedFlags = (typed: Flags<'class'>, item?: GradeItem): strin
     .filter((flag) => item?.flags?.[flag] && typed[flag] === undefined)
     .map((flag) => showFlag(flag, item?.flags?.[flag]));
 
-/** Asks for review if a new suite may have been meant as a correction of an earlier one. */
+/**
+ * Warns if a new suite resembles an earlier suite. The instructor may have meant to replace the
+ * earlier suite instead of adding a column.
+ */
 export const askAboutLookalikes = ({ query, item }: ItemMatch, table: KnownTable): string[] =>
   table.items
     .filter(
@@ -91,7 +94,10 @@ export function describeSuiteChanges(
   ];
 }
 
-/** Mentions the lab's columns with different tests, in case the instructor meant one of those. */
+/**
+ * Describes the lab's other columns, which were graded with different tests. The instructor may
+ * have meant to update one of those columns.
+ */
 export const describeSiblings = (
   { query, item, previous }: ItemMatch,
   now: SavedSuite | undefined,

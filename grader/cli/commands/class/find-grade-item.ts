@@ -1,4 +1,4 @@
-/** Decides which of a table's assignments (*grade items*) a `class` run updates, if any. */
+/** Finds the existing grade item (an assignment in the table) that a `class` run should update. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { ClassTarget } from '../../../class/grading/grade-job.ts';
@@ -95,7 +95,7 @@ function findByDefault(
 ): GradeItem | undefined {
   const builtIn = items.find(({ suite }) => !suite);
   if (column !== undefined) return builtIn;
-  // If several items share a column, the first is the current one.
+  // If several items share a column, keep only the first, which is the most recent.
   const columns = items.map((item) => locateItem(item, table));
   const inGradebook = items.filter(
     (_, i) => columns[i] !== undefined && columns.indexOf(columns[i]) === i,
@@ -113,7 +113,7 @@ function findByDefault(
 /** @throws UsageError if the command could mean several items */
 export function findGradeItem(query: ItemQuery, table: KnownTable): GradeItem | undefined {
   const { lab, target, name, suite } = query;
-  // For an item from before 1.5.0, trust the name, since the target was only inferred from it.
+  // Match items saved before 1.5.0 by name, because their target is only a guess based on the name.
   const isOldNamesake = (item: GradeItem): boolean =>
     item.name === name && item.suite !== undefined && item.suite.path === undefined;
   const items = table.items.filter(
@@ -128,7 +128,10 @@ export function findGradeItem(query: ItemQuery, table: KnownTable): GradeItem | 
   );
 }
 
-/** Finds the latest item in this column that covers some of the same steps, such as `lab1a`. */
+/**
+ * Finds the latest item in the requested column whose target overlaps the requested target. For
+ * example, `lab1a` overlaps `lab1`.
+ */
 export const findPredecessor = (query: ItemQuery, table: KnownTable): GradeItem | undefined =>
   table.items.find(
     (item) =>

@@ -107,7 +107,7 @@ function matchItems(
   };
   const targets = readTargets(words, flags, typed.suite?.lab);
   if (flags.column === undefined && new Set(targets.map(({ lab }) => lab.id)).size === 1) {
-    // A gradebook column adds up all the parts that the command names.
+    // A gradebook column holds the total of all requested parts, so look them up as one target.
     const [whole] = readTargets(words, { ...flags, column: '' }, typed.suite?.lab);
     const item = whole && match(whole).item;
     if (item?.column !== undefined && isInGradebook(item, table))
@@ -136,7 +136,7 @@ function recallSuiteFolder(
   table: KnownTable,
   { ledger, journal }: SavedTable,
 ): string | undefined {
-  // Without a ledger, only the journal shows that a suite filled the column.
+  // If there is no ledger, check the journal to see whether the last run used a suite.
   const last = ledger ? undefined : journal.lines.at(-1);
   const isAffected = ({ query }: ItemMatch): boolean =>
     query.column !== undefined || query.name === last?.column;
@@ -158,7 +158,7 @@ function recallSuiteFolder(
   );
 }
 
-/** Names a column, including the other names by which the decisions file can refer to it. */
+/** Chooses a column's name, and the aliases that the decisions file can use for the column. */
 function nameColumn(
   { target, query, item }: ItemMatch,
   title: string | undefined,
@@ -192,8 +192,8 @@ function describeSeeds(
 }
 
 /**
- * Keeps the old seeds for a column that was graded with the same salt before 1.5.0. That version
- * changed how seeds are derived from a salt, and a column's seeds must not change mid-term.
+ * Version 1.5.0 changed how seeds are derived from a salt, but a column's seeds must not change
+ * mid-term. If an older version graded the column with the same salt, this keeps the old seeds.
  */
 function keepLegacySeeds(settings: GradeSettings, item: GradeItem | undefined): GradeSettings {
   const { salt, ...others } = settings;

@@ -3,7 +3,10 @@ import { hashVersion, nameTarget, type GradeItem } from '../../../class/term/gra
 import type { GradingSession } from '../../../class/term/open-session.ts';
 import type { RecalledAssignments } from './recall-assignments.ts';
 
-/** Whether an item was graded with different tests, as far as an old ledger can tell. */
+/**
+ * Whether an item was graded with different tests than this run uses. Compares only what old
+ * ledgers recorded: the flags, and whether there was a suite.
+ */
 const hasOtherTests = ({ suite, flags }: GradeItem, hasSuite: boolean, now: Cells): boolean =>
   Boolean(suite) !== hasSuite || hashVersion('', flags ?? now) !== hashVersion('', now);
 

@@ -81,7 +81,7 @@ export const INSTRUCTOR_COMMANDS = {
       budget: {
         value: '60s',
         description: 'time limit for each grading run (default: 6m)',
-        // Validate the duration, but pass it to the autograder script as a single shell word.
+        // Validate the duration, then strip spaces so the autograder script sees one argument.
         parse(typed: string, flag: string): string {
           parseDuration(typed, flag);
           return typed.replaceAll(/\s/g, '');

@@ -69,7 +69,7 @@ export function trySavingOtherReport(report: GradeReport): void {
   try {
     saveOtherReport(report);
   } catch {
-    // Only a failure to save the student's own report is worth a warning.
+    // Ignore the error. We only warn when the student's own report can't be saved.
   }
 }
 
@@ -78,7 +78,7 @@ export function trySettingCurrentLab({ isOwnCode, result }: FinishedGrade): void
   try {
     if (isOwnCode) setCurrentLab(result.lab);
   } catch {
-    // Those commands fall back to the lab that was graded last.
+    // Safe to ignore: the default is then the most recently graded lab.
   }
 }
 

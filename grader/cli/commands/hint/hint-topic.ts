@@ -8,7 +8,7 @@ import type { Lab } from '../../../labs/index.ts';
 
 type ReportRow = GradeReport['scenarios'][number];
 
-/** A step of the assignment, and the scenario that fails in it, if one does. */
+/** The assignment step that a hint is about, with the failing scenario if there is one. */
 export type StepTopic = {
   /** Paragraphs to print before the hint. */
   readonly opening: readonly string[];
@@ -21,7 +21,7 @@ export type StepTopic = {
   readonly rows?: readonly ReportRow[];
 };
 
-/** A topic without a step has no hints, so only its opening is printed. */
+/** A topic without a step has no hints, so only its `opening` paragraphs are printed. */
 export type HintTopic = StepTopic | Pick<StepTopic, 'opening'>;
 
 /** How many errors to show. A few are enough, because the first often causes the others. */
@@ -61,9 +61,9 @@ function describeRow(lab: Lab, row: ReportRow, shownStep?: string): HintTopic {
 }
 
 /**
- * Picks a topic from a report: the first failure that it showed, or else the next step.
+ * Picks a hint topic from a report: the first failure shown, or else the next step to implement.
  * @param isAsked selects the scenarios that the student asked about
- * @returns undefined if all of those passed, are optional, or weren't graded
+ * @returns undefined if every selected scenario passed, is optional, or wasn't graded
  */
 export function findReportTopic(
   lab: Lab,

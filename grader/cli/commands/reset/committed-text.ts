@@ -9,8 +9,8 @@ const runGit = (...args: readonly string[]): string =>
   spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' }).stdout ?? '';
 
 /**
- * Searches the git history for the original contents of a harness file. Every candidate is
- * verified, because `origin` is often the student's own repository and may contain their edit too.
+ * Searches the git history for the original contents of a harness file. We verify each version
+ * instead of trusting `origin`, because the student may have pushed their edit there.
  */
 export function findCommittedText(file: string): string | undefined {
   const options = ['--all', '--full-history', `--max-count=${MAX_COMMITS}`];

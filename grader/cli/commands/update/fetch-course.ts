@@ -26,7 +26,10 @@ const UNFINISHED = {
   CHERRY_PICK_HEAD: 'cherry-pick',
 };
 
-/** Throws a UsageError if git is mid-operation, when files may contain conflict markers. */
+/**
+ * Throws a UsageError if a git operation such as a merge is in progress, because files may contain
+ * conflict markers.
+ */
 function assertGitIsIdle(repository: Repository): void {
   const folder = repository.run(['rev-parse', '--absolute-git-dir']);
   for (const [file, command] of Object.entries(UNFINISHED))
@@ -38,7 +41,7 @@ function assertGitIsIdle(repository: Repository): void {
     throw updateError("Another git process is running. If it isn't, delete .git/index.lock.");
 }
 
-/** The branch that the student tracks on this remote, if any, then the default branch. */
+/** Lists the branches to try: the student's upstream branch on this remote, then the default. */
 function listBranchesToTry(repository: Repository, source: string): string[] {
   const branch = repository.tryRun(['symbolic-ref', '--short', 'HEAD']);
   const isTracked = repository.tryRun(['config', `branch.${branch}.remote`]) === source;

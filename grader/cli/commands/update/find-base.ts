@@ -34,8 +34,9 @@ export function listUnchangedFiles(
 }
 
 /**
- * Guesses the base commit of a copy that has no course history, such as a download. Picks the
- * commit with the most files unchanged in the copy and the fewest missing from it.
+ * Guesses the base commit of a folder that lacks the course's git history, such as a download. Each
+ * commit gains a point for every file that is identical in the folder, and loses a point for every
+ * file that is missing. The highest score wins.
  */
 export function findClosestCommit({ repository, commit }: FetchedCourse, folder: string): string {
   const options = ['--first-parent', '-m', '--root', '--reverse', '--raw', '--no-renames'];

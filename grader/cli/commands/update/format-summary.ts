@@ -60,7 +60,7 @@ function formatRemovals(step: UpdateStep): string[] {
   const { file, kind, action, after, unmodifiedHashes, isFromInstructor } = step;
   if (kind === 'course' || action !== 'update') return [];
   if (!after) return [`${file} was removed.`];
-  // A file has two versions that count as unmodified only if an instructor had edited it.
+  // Two different `unmodifiedHashes` mean that an instructor edited this file earlier.
   const losesOldEdit = new Set(unmodifiedHashes).size > 1 && !isFromInstructor;
   return losesOldEdit ? [`${file} no longer has your instructor's earlier edits.`] : [];
 }

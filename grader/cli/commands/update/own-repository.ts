@@ -6,7 +6,7 @@ import type { FetchedCourse } from './fetch-course.ts';
 function hasStudentCommits({ repository, source, commit }: FetchedCourse, file: string): boolean {
   const list = (...args: string[]): string[] =>
     repository.tryRun(args)?.split('\n').filter(Boolean) ?? [];
-  // `origin` is usually the student's own remote, so assume that they changed any lab code there.
+  // `origin` is usually the student's own remote, so treat changes to lab code as their work.
   if (source === 'origin' && isProgramFile(file)) return true;
   const reflog = list('log', '--walk-reflogs', '--format=%gs', `--remotes=${source}`);
   if (reflog.includes('update by push')) return true;

@@ -33,7 +33,7 @@ function chooseAction(localPath: string, change: CourseChange, diskState: string
   if (newContents && hash === hashFile(newContents)) return undefined;
   if (unmodifiedHashes.includes(hash)) return 'update';
   if (kind === 'course') return newContents ? 'overwrite' : 'keep';
-  // `mayBeInstructorEdit` is only a guess, so it never replaces a file that grading depends on.
+  // `mayBeInstructorEdit` is only a guess, so don't risk replacing a file that affects grading.
   if (file === 'package.json' || isProgramFile(file)) return 'keep';
   return newContents && isFromInstructor && mayBeInstructorEdit ? 'replace-edit' : 'keep';
 }

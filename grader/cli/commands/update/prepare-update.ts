@@ -29,7 +29,10 @@ export function openScratchFolder(root: string): string {
   return folder;
 }
 
-/** Backs up the student's files that will be replaced. For a kept file, saves the new version. */
+/**
+ * Backs up each edited file that the update will replace. If the student's version is being kept,
+ * saves a copy of the new version instead.
+ */
 export function saveCopies(root: string, into: string, steps: readonly UpdateStep[]): void {
   for (const { file, action, after } of steps) {
     if (action === 'overwrite' || action === 'replace-edit')

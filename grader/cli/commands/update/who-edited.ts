@@ -67,8 +67,8 @@ function listInstallTimes(
 }
 
 /**
- * Whether git shows that the file's last change didn't come from an update. An update always
- * changes `RECORD_FILE` at the same time.
+ * Whether the file's latest change in git was made by hand. An update always modifies `RECORD_FILE`
+ * too, so a change that doesn't touch `RECORD_FILE` can't be from an update.
  */
 function isEditedOutsideUpdate(repository: Repository | undefined, file: string): boolean {
   const listPaths = (...args: string[]): string[] =>
@@ -83,8 +83,9 @@ function isEditedOutsideUpdate(repository: Repository | undefined, file: string)
 }
 
 /**
- * For workspaces without `EDITS_FILE`, returns a function that guesses whether the student edited a
- * file: either git shows an edit outside an update, or its timestamp matches no install or update.
+ * Returns a function that guesses whether the student edited a file, for workspaces that have no
+ * `EDITS_FILE`. A file counts as edited if git shows a manual change, or if the file's timestamp
+ * doesn't match the time of any install or update.
  */
 export function createEditDetector(root: string, record: WorkspaceRecord) {
   const copies = path.join(root, COPIES_FOLDER);
@@ -93,7 +94,8 @@ export function createEditDetector(root: string, record: WorkspaceRecord) {
   const repository = Repository.find(root);
   return (file: string): boolean => {
     if (isEditedOutsideUpdate(repository, file)) return true;
-    // The first update restores missing files, so one that's missing later was deleted by hand.
+    // The first update restores missing files. After that, a missing file must have been deleted by
+    // the student.
     if (!fs.existsSync(path.join(root, file))) return pastUpdates.length > 0;
     const changedAt = readChangeTime(path.join(root, file));
     return installTimes.every((time) => Math.abs(changedAt - time) > SAME_BATCH_MS);
