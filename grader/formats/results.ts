@@ -112,7 +112,10 @@ export function listTests({ parts, scenarios, notGraded }: GradeReport): TestRes
 /** A notice for formats that don't include the report's remarks. */
 export const SEEDS_CUT = 'Some scenarios ran with fewer seeds to fit the time budget.';
 
-/** Lists report-level errors without duplicates, starting with the reason it wasn't graded. */
+/**
+ * Lists report-level errors without duplicates. If the submission wasn't graded, the reason comes
+ * first.
+ */
 export const listProblems = ({ notGraded, errors = [] }: GradeReport): string[] =>
   notGraded === undefined
     ? [...errors]

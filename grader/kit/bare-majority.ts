@@ -17,8 +17,8 @@ export type BareMajority = OngoingFault & {
 };
 
 /**
- * Selects two out of every five seeds. A cycle of five doesn't line up with setups that rotate
- * through 2 to 4 options, so every option gets tested.
+ * Selects two out of every five seeds. Other settings cycle through 2 to 4 options by seed, so a
+ * period of five ensures that every option is also tested with a bare majority.
  */
 const isMajoritySeed = (story: Story): boolean => [0, 3].includes(seedNumber(story) % 5);
 
@@ -27,8 +27,8 @@ export const endsWithBareMajority = (story: Story, { shape }: Pick<Scenario, 'sh
   shape === 'swarm' && isMajoritySeed(story);
 
 /**
- * Use this as the last wait of a randomized scenario whose faults last for `duration`. In a run
- * that ends with a bare majority, it returns at a random moment before the faults have expired.
+ * Waits for a randomized scenario's faults, which last for `duration`. Call this as the scenario's
+ * last wait. If the run will end with a bare majority, it returns early, at a random time.
  */
 export function sleepThroughFaults(story: Story, duration: Millis): Promise<void> {
   if (!isMajoritySeed(story)) return story.sleep(duration);

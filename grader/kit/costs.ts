@@ -25,7 +25,7 @@ export type Cost = {
   readonly known?: readonly KnownCost[];
 };
 
-/** A scenario's costs, keyed by the name under which it records each with `story.measure`. */
+/** A scenario's costs, keyed by the name that is passed to `story.measure`. */
 export type Costs = Readonly<Record<string, Cost>>;
 export type Measurements = Readonly<Record<string, number>>;
 

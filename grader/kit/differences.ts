@@ -2,7 +2,7 @@
 import { isFields, type Plain } from '#harness';
 import { findOwn, toText, type Fields } from './values.ts';
 
-/** One difference. `expected` or `actual` is undefined if that value has nothing at the path. */
+/** A single difference. `expected` or `actual` is undefined if the path is missing on that side. */
 export type Difference = {
   readonly keys: readonly (string | number)[];
   /** For example, `groups.g2[0]`. Empty if the values differ at the top level. */
@@ -80,7 +80,10 @@ export function describeDifference(
   return `${path} is ${got} instead of ${wanted}${suffix}`;
 }
 
-/** Returns a sentence to append if `toText` prints both values identically, and '' otherwise. */
+/**
+ * If two values look identical when formatted with `toText`, returns a sentence that explains how
+ * they differ. Otherwise, returns ''.
+ */
 export const explainIfAlike = (name: string, expected: Plain, actual: Plain): string =>
   toText(expected) === toText(actual)
     ? ` The difference: ${describeDifference(name, expected, actual)}.`

@@ -1,4 +1,4 @@
-/** The kinds of event that interrupt a fault-free period, and so excuse a lack of progress. */
+/** Events that interrupt a fault-free period. A program isn't blamed for stalling after one. */
 import type { DropReason, TraceEvent } from '#harness';
 
 export type Disturbance =

@@ -1,4 +1,4 @@
-/** Tracks node and network state from events, so that rules don't blame a node that can't run. */
+/** Tracks node and network state, so that rules can allow for crashes, pauses and partitions. */
 import type { DropReason, EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { ClockHistory } from './clock-history.ts';
 import { findDisturbance } from './disturbances.ts';
@@ -84,7 +84,7 @@ export class WorldFacts<N extends NodeFacts> {
   readonly nodes = new Map<NodeId, N>();
   /** When the current calm (fault-free) period began, if there is one. */
   calmSince: Millis | undefined;
-  /** When each partitioned link last dropped a message. Drops are how partitions are detected. */
+  /** When each link last dropped a message due to a partition. Used to detect partitions. */
   readonly #lastDropAt = new Map<string, Millis>();
   readonly #createNode: (id: NodeId) => N;
 

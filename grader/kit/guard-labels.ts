@@ -1,4 +1,4 @@
-/** Makes a lab's formatters fall back to generic ones, as failed runs often contain bad data. */
+/** Adds generic fallbacks to a lab's formatters, since failed runs often contain malformed data. */
 import {
   defaultMessageName,
   describeMessage,

@@ -22,7 +22,7 @@ export const Part = z.strictObject({
   level: z.string().optional(),
   /** An optional extra part, which doesn't count toward the 100 points or affect the exit code. */
   challenge: z.boolean().default(false),
-  /** The part needs no other part. It is suggested only to students who have started it. */
+  /** Whether the part stands alone. If so, it's suggested only once the student has started it. */
   independent: z.boolean().default(false),
   /**
    * The parts or steps of earlier labs that this part depends on, including transitive
@@ -35,7 +35,9 @@ export const Part = z.strictObject({
 const Manifest = z.strictObject({
   id: z.string().regex(/^lab\d$/),
   folder: z.string(),
-  /** How a correct program for this lab can surprise a later lab that depends on it. */
+  /**
+   * A warning for later labs that build on this one, about behavior that is legal but surprising.
+   */
   caveat: z.string().exactOptional(),
   title: z.string(),
   /** An elective is excluded from totals, and is suggested only to students who have started it. */
@@ -45,8 +47,8 @@ const Manifest = z.strictObject({
   /** The default seed counts of scripted (`story`) and randomized (`swarm`) scenarios. */
   seeds: z.strictObject({ story: z.int().positive(), swarm: z.int().positive() }),
   /**
-   * The template for a new suite: a scenario and a mutant (buggy solution) that it catches. If
-   * students write rules, the grading subfolder named by `start` is copied over the template.
+   * The template for a new suite: a scenario, and a mutant (buggy solution) that fails it. In labs
+   * where students write rules, `start` names a folder of starter files to copy on top.
    */
   example: z.strictObject({
     scenario: z.string(),
@@ -58,16 +60,18 @@ const Manifest = z.strictObject({
   parts: z.array(Part),
   /** Two costs of one scenario that the website plots against each other. */
   plot: z.strictObject({ scenario: z.string(), x: z.string(), y: z.string() }).optional(),
-  /** Functions that a step adds, by step ID. The skeleton (starter code) has no `todo` for them. */
+  /**
+   * Functions that students add from scratch, by step ID. The starter code has no stubs for them.
+   */
   addedFunctions: z.record(z.string(), z.string()).default({}),
   /**
-   * Identifies the lab of a file that is submitted without its folder, when students might use the
-   * same file name in another lab. Maps the name to a function that only this lab's file has.
+   * Maps a file name to a function that appears only in this lab's version of the file. If a file
+   * is submitted without its folder and its name is ambiguous, this tells us which lab it's for.
    */
   identifyingFunctions: z.record(z.string(), z.string()).default({}),
   /**
-   * Puzzles (buggy solutions that students debug with `npm run fix`) omit the files of challenges.
-   * This maps each name that index.ts imports from those files to the code that replaces it.
+   * Replacement code for each name that index.ts imports from a challenge's files. It's needed
+   * because puzzles (buggy solutions for `npm run fix`) don't include those files.
    */
   puzzleExports: z.record(z.string(), z.string()).optional(),
   /** Maps old rule IDs, as found in older reports and saved failures, to current IDs. */
@@ -79,7 +83,7 @@ export type Part = z.infer<typeof Part>;
 export type Lab = z.infer<typeof Manifest> & {
   /** The labs that this lab depends on, in course order. */
   readonly lower: readonly Lab[];
-  /** The steps that have no scenarios left, because a handout's suite drops them. */
+  /** Steps that aren't graded because the handout's suite drops all their scenarios. */
   readonly ungradedSteps?: readonly string[];
 };
 /** A lab's manifest as written, before defaults are applied. */

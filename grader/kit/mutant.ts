@@ -4,11 +4,11 @@ export type MutantDeclaration = {
   readonly bug?: string;
   /** The bug, in one sentence. */
   readonly mistake: string;
-  /** IDs of scenarios that must catch the bug, whichever seeds are used (at the default count). */
+  /** IDs of the scenarios that must catch the bug with any set of seeds of the default size. */
   readonly killers: readonly [string, ...string[]];
   /** The ID of the rule (invariant) that the first failing scenario in `killers` must report. */
   readonly rule: string;
-  /** `npm run matrix -- --waits` inserts delays. This says which delays hide the bug, and why. */
+  /** Which of the delays inserted by `npm run matrix -- --waits` hide the bug, and why. */
   readonly curedByWaits?: { readonly [place in 'start' | 'call' | 'message']?: string };
 };
 

@@ -13,7 +13,7 @@ export type PlayFocus = {
   readonly nodes?: readonly NodeId[];
   /** Hides everything before the first matching event. */
   readonly from?: EventPredicate;
-  /** Ends the timeline at the first match, searching from the event that decides the outcome. */
+  /** Ends the timeline at the first matching event once the outcome has been decided. */
   readonly until?: EventPredicate;
   /** Ranges to hide: the events between the first `after` and the next `before`. */
   readonly skip?: readonly { readonly after: EventPredicate; readonly before: EventPredicate }[];

@@ -25,7 +25,7 @@ export type Play = {
   readonly program?: string;
   /** The name of a mutant (a buggy solution) to run instead of the reference solution. */
   readonly misreading?: string;
-  /** A partial solution in `starting-points/`, for when the full one would spoil a later step. */
+  /** A partial solution in `starting-points/`, used if the full solution would be a spoiler. */
   readonly startingPoint?: string;
   /** Matches events to hide because they belong to a later step of the lab. */
   readonly isOfLaterStep?: (event: TraceEvent) => boolean;
@@ -34,7 +34,7 @@ export type Play = {
   readonly scenario: Scenario;
 };
 
-/** The name of the program that a play runs when it doesn't run the student's code. */
+/** Returns the name of the program to run when a play isn't using the student's code. */
 export const providedProgramName = ({ misreading, startingPoint }: Play): string =>
   misreading ?? startingPoint ?? 'reference';
 
@@ -56,7 +56,7 @@ export const quietNetwork: LinkDials = {
 export type PlayDefinition<S extends Story> = Omit<Play, 'scenario'> & {
   /** Until the student completes this assignment step, the play runs the reference solution. */
   readonly step: string;
-  /** Rules from a later step to check too, because the play demonstrates their violation. */
+  /** Additional rules to check, for a play that shows a violation of a later step's rule. */
   readonly extraRules?: readonly string[];
   /** Rules that don't apply to the play's programs. */
   readonly ignoredRules?: readonly string[];

@@ -2,7 +2,7 @@ import type { Plain } from '#harness';
 import type { MonitorFactory } from './monitor.ts';
 import { findOwn, proof, toText } from './values.ts';
 
-/** The shape that a program's function must return for rules and scenarios to use the result. */
+/** The required shape of a function's return value, which rules and scenarios rely on. */
 export type ResultForm = {
   readonly fits: (value: Plain) => boolean;
   /** Completes the sentence "… should return". */

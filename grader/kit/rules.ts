@@ -11,7 +11,7 @@ export class Rules<Context extends MonitorContext<never>> {
   }
 }
 
-/** Base class for rules that also read the state that their lab tracks about the run. */
+/** Base class for rules that also need the lab's model of the run. */
 export class RulesWithFacts<Context extends MonitorContext<never>, Facts> extends Rules<Context> {
   protected readonly facts: Facts;
 

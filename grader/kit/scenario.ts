@@ -40,13 +40,13 @@ export type Scenario = {
   /** Also checks all efficiency rules. Off by default in built-in scenarios. */
   readonly checksEfficiency?: boolean;
   /**
-   * Whether the lab's final check runs after `run`: it ends all faults, and requires the system to
-   * answer with all its data. Off by default, except in built-in scenarios, which opt out with
-   * `{ skip: 'the reason' }`.
+   * Whether to run the lab's final check after `run`. The check ends all faults, then verifies that
+   * the system responds and hasn't lost data. It's off by default in custom scenarios. Built-in
+   * scenarios have it on, and can opt out with `{ skip: 'the reason' }`.
    */
   readonly finalCheck?: boolean | { readonly skip: string };
   /**
-   * Whether settings that `run` doesn't specify, such as the size of a group, vary by seed. Off by
+   * Whether to vary unspecified settings, such as the group size, from seed to seed. Off by
    * default, except in built-in scenarios.
    */
   readonly variesSetup?: boolean;

@@ -74,8 +74,8 @@ function formatChange({ keys, path, expected: before, actual: after }: Differenc
 }
 
 /**
- * Summarizes a write to disk, listing only changes whose path or value contains a string that
- * `matches`. Students choose their own disk layout, so strings are the only clue to its meaning.
+ * Summarizes a write to disk. A change is listed only if its path or value contains a string that
+ * satisfies `matches`. We have to search by string because students design their own disk layout.
  */
 export function describeSavedChange(
   { event, cellsBefore }: LinkedEvent,

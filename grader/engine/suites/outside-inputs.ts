@@ -1,17 +1,17 @@
-/** Finds the places where a suite's code can read something other than its seed and its files. */
+/** Scans a suite's code for outside inputs, such as the clock or environment variables. */
 import path from 'node:path';
 import { packageFolder } from '../paths.ts';
 import type { CustomSuite } from './custom-suite.ts';
 import { readSuiteFiles, type SuiteFiles } from './suite-files.ts';
 
 export type OutsideInput = {
-  /** As written in the code, such as `Math.random` or `node:fs`. */
+  /** The input's name as it appears in the code, such as `Math.random` or `node:fs`. */
   readonly name: string;
   /** The file and line, relative to the suite's folder. */
   readonly place: string;
   /**
-   * Whether this input can change the tests from one command to the next. Repeating a run within
-   * one command can't detect that.
+   * Whether this input could make the tests differ between two invocations of the grader. The
+   * grader can't detect such a change by repeating a run within a single invocation.
    */
   readonly isUntracked: boolean;
 };
@@ -41,8 +41,8 @@ const removeProse = (source: string): string =>
 const findVariable = (name: string): string | undefined => /^process\.env\.(\w+)/.exec(name)?.[1];
 
 /**
- * Whether an input can change the tests between commands. An environment variable counts only if
- * it's set in this process, because workers don't inherit the environment.
+ * Whether an input could make the tests differ between invocations of the grader. Workers don't
+ * inherit the environment, so an environment variable matters only if it's set in this process.
  */
 function isUntracked(name: string): boolean {
   const variable = findVariable(name);
@@ -57,7 +57,7 @@ export function scanForInputs(file: string, source: string): OutsideInput[] {
     [...line.matchAll(INPUT)].map(([name]) => ({
       name,
       place: `${file}:${i + 1}`,
-      // Any input in lab.ts counts: it runs once per command, and picks the scenarios and points.
+      // Flag every input in lab.ts, which runs only once and chooses the scenarios and points.
       isUntracked: isOwn && (file === 'lab.ts' || isUntracked(name)),
     })),
   );
@@ -70,7 +70,7 @@ const scans = new WeakMap<CustomSuite, Promise<OutsideInput[]>>();
  * or never read.
  */
 export function listOutsideInputs(suite: CustomSuite): Promise<OutsideInput[]> {
-  // As in a host, the suite can import any package that the course has installed.
+  // Let the suite import any of the course's installed packages, as it can during grading.
   const nodePaths = [path.dirname(packageFolder('zod'))];
   const scan =
     scans.get(suite) ??
@@ -81,7 +81,7 @@ export function listOutsideInputs(suite: CustomSuite): Promise<OutsideInput[]> {
   return scan;
 }
 
-/** Reads what a suite's version is computed from: its files, and the variables set for it. */
+/** Reads the inputs to a suite's version hash: its files and the environment variables it uses. */
 export async function readVersionedInputs(suite: CustomSuite): Promise<SuiteFiles> {
   const files = await readSuiteFiles(suite);
   const variables = [...files]
@@ -94,7 +94,7 @@ export async function readVersionedInputs(suite: CustomSuite): Promise<SuiteFile
   return new Map([...files, ...variables]);
 }
 
-/** Returns one warning if the suite's files alone may not determine its tests. */
+/** Warns if the suite's tests may depend on anything besides its files. Warns at most once. */
 export async function findUntrackedInputs(suite: CustomSuite): Promise<string[]> {
   const input = (await listOutsideInputs(suite)).find((one) => one.isUntracked);
   if (!input) return [];

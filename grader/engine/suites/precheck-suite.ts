@@ -16,7 +16,10 @@ import { findRepeatedIds } from './suite-warnings.ts';
 type PrecheckOptions = Pick<GradeOptions, 'seeds' | 'salt' | 'seedKey' | 'only' | 'jobs'> & {
   /** What will be graded; by default, the whole lab. `pieces` are the IDs of parts and steps. */
   readonly targets?: readonly (GradeTarget & { readonly pieces?: readonly string[] })[];
-  /** Makes it an error, not a warning, if a scenario throws or the reference doesn't build. */
+  /**
+   * If true, a scenario that throws or a reference solution that doesn't build is an error.
+   * Otherwise, these are only warnings.
+   */
   readonly rejectsBroken?: boolean;
 };
 

@@ -43,7 +43,7 @@ export async function readModules(
       message.location !== null && path.resolve(ROOT, message.location.file) === file;
     const failed = files.filter((file) => errors.some(isIn(file)));
     if (errors.length === 0) throw error;
-    // If the error is in an imported file, we can't tell which files import it, so all fail.
+    // For an error in a dependency, we don't know which files import it, so fail them all.
     for (const file of failed.length > 0 ? failed : files) {
       const first = errors.find(isIn(file)) ?? errors[0];
       modules.set(file, { problem: first ? describeBuildError(folder, first) : String(error) });

@@ -16,7 +16,10 @@ export const listReferences = ({ folder, lab, manifest }: Suite): CorrectProgram
     targets: [{ lab }],
   }));
 
-/** The index.ts of the first reference, or else of our solution. Undefined if it's missing. */
+/**
+ * Returns the entry point of the suite's first reference solution, defaulting to the course's
+ * solution. Returns undefined if the solution's files are missing.
+ */
 export function findReferenceEntry(suite: Suite): string | undefined {
   const entry = listReferences(suite)[0]?.entry ?? solutionEntry(suite.lab);
   const required = [entry, ...suite.lab.lower.map(solutionEntry)];

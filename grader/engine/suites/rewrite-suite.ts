@@ -14,7 +14,7 @@ const isSuiteFile = (file: string, folder: string): boolean =>
     : !path.relative(folder, file).split(path.sep).includes('node_modules') &&
       (isInside(file, folder) || !file.split(path.sep).includes('node_modules'));
 
-/** A bundler plugin that instruments a suite's own modules. Scores never come from such code. */
+/** A bundler plugin that instruments a suite's modules. It's never used to compute scores. */
 export const rewriteSuite = (
   name: string,
   folder: string,

@@ -14,7 +14,7 @@ type Observation = Outcome & Pick<ScenarioResult, 'witnessed'>;
  * Enough repetitions that a nondeterministic program is unlikely to give the same results twice.
  */
 const REPETITIONS = 12;
-/** A host starts no more runs after this many events, to bound the time of long scenarios. */
+/** Stop starting new runs after this many events, so that long scenarios don't take too long. */
 const MAX_EVENTS = 100_000;
 
 const areEqual = (values: readonly unknown[]): boolean =>
@@ -24,7 +24,7 @@ const areEqual = (values: readonly unknown[]): boolean =>
 export class StateDetector {
   readonly #ids: readonly string[];
   readonly #createWorker: () => HostPool;
-  /** The scenarios that hung. Running them again would only cost time. */
+  /** IDs of scenarios that hung. They aren't run again, to save time. */
   readonly #hung = new Set<string>();
   #turn: Promise<unknown> = Promise.resolve();
   #worker: HostPool | undefined;
@@ -36,10 +36,10 @@ export class StateDetector {
   }
 
   /**
-   * Whether `target` turns out differently in a fresh host than after other seeds and scenarios.
-   * A program is loaded afresh for each run, so a difference that can be reproduced exactly comes
-   * from the suite, and one that can't proves nothing.
-   * @param known how `target` repeatedly turned out in a host that had already done other runs
+   * Checks whether running other seeds and scenarios first changes the outcome of `target`. The
+   * program is reloaded for every run, so a reproducible change must come from state in the suite.
+   * A change that can't be reproduced exactly is ignored.
+   * @param known an outcome of `target` that was seen repeatedly in a previously used host
    */
   async dependsOnEarlierRuns(
     program: Program,
@@ -54,7 +54,7 @@ export class StateDetector {
         .map((id) => ({ id, seed: { number: 1, seed: deriveSeed(id, 1, {}) } })),
       ...otherSeeds.map((seed) => ({ id: target.id, seed })),
     ];
-    // Rerun the target after every other run, since one scenario may undo another's changes.
+    // Rerun the target after each of the others, since one scenario may undo another's changes.
     const alternating = others.flatMap((other) => [other, target]);
     const observeBothOrders = async (): Promise<Observation[]> => {
       const repeated = Array.from({ length: REPETITIONS }, () => target);

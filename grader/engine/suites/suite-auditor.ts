@@ -1,4 +1,4 @@
-/** Tells a nondeterministic scenario from a failing or nondeterministic program. */
+/** Distinguishes a nondeterministic scenario from a failing or nondeterministic program. */
 import type { Plugin } from 'esbuild';
 import { hashText, type TraceEvent } from '#harness';
 import type { GradedScenario } from '../grading/score.ts';
@@ -18,9 +18,9 @@ import { formatPlace } from './read-modules.ts';
 
 /** The minimum number of comparisons for a short scenario, enough to expose a random choice. */
 const MIN_COMPARISONS = 12;
-/** How often the reference repeats a seed on which the submission's runs differed. */
+/** How many times to rerun the reference solution on a seed that gave inconsistent results. */
 const SUSPECT_COMPARISONS = 200;
-/** A comparison stops after this many events, to bound the time that long scenarios take. */
+/** Stop comparing after this many events, so that long scenarios don't take too long. */
 const MAX_EVENTS = { routine: 30_000, suspect: 500_000 };
 
 const SKEWED_GLOBALS =
@@ -44,7 +44,7 @@ const listInputs = ({ sightings = [] }: ScenarioResult): string[] =>
 const repeatSeeds = (seeds: readonly Seed[]): Seed[] =>
   Array.from({ length: Math.ceil(MIN_COMPARISONS / seeds.length) }, () => seeds).flat();
 
-/** Whether a failure turned out differently when its own worker repeated it. */
+/** Whether rerunning a failed seed in the same worker gave a different result. */
 const isUnstable = ({ nondeterministic, run }: TracedRun): boolean =>
   nondeterministic !== undefined || run.verdict === 'pass';
 
@@ -54,8 +54,8 @@ const isAction = (event: TraceEvent | undefined): boolean =>
   event !== undefined && (ACTIONS.has(event.type) || 'forged' in event) && !('waitsSince' in event);
 
 /**
- * Whether the scenario did two different things after identical histories. A difference in timing
- * doesn't count, because a program could cause one without leaving an event.
+ * Whether two runs first diverge because the scenario took different actions. Timing differences
+ * are ignored, because the program can affect timing without leaving an event in the trace.
  */
 const isScenarioChoice = ({ one, other }: Divergence): boolean =>
   isAction(one) && isAction(other) && one?.at === other?.at;
@@ -97,9 +97,9 @@ export class SuiteAuditor {
   }
 
   /**
-   * Changes a result to `broken` (not graded) if nondeterminism in the suite may have decided it.
-   * Two differing runs aren't sufficient evidence, because a nondeterministic program could then
-   * escape a bad grade.
+   * Marks a result as `broken` (not graded) if it may be due to nondeterminism in the suite. It
+   * isn't enough for two runs to differ, or a student could avoid a bad grade by submitting a
+   * nondeterministic program.
    */
   async review(
     row: GradedScenario,
@@ -134,7 +134,7 @@ export class SuiteAuditor {
     program: Program,
     seeds: readonly Seed[],
   ): Promise<string | undefined> {
-    // A hang or a missed coverage condition has no single run that we could repeat.
+    // After a hang or a missed coverage condition, there is no failing run to repeat.
     if (!failure?.trace || failure.isFromDiagnosticRerun) return this.findNondeterminism(id, seeds);
     return (
       (await this.#findCause(id, failure.trace, program, seeds.slice(0, ran))) ??
@@ -161,7 +161,10 @@ export class SuiteAuditor {
     return undefined;
   }
 
-  /** Runs a seed with the skewed `Date` and `Math`, or with the real ones if that can't finish. */
+  /**
+   * Runs a seed with the skewed `Date` and `Math`. If the run doesn't finish, retries with the real
+   * ones.
+   */
   async #runSkewed(program: Program, id: string, seed: Seed): Promise<ScenarioResult | undefined> {
     return (
       (await runSeed(this.#skewed, program, id, seed)) ?? runSeed(this.#plain, program, id, seed)

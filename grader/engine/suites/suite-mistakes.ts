@@ -14,7 +14,7 @@ import { formatPlace } from './read-modules.ts';
  */
 function locateSuiteLoop(row: GradedScenario, folder: string): GradedScenario | undefined {
   const { exceeded, seed } = row.failure ?? {};
-  // If the trace was still growing, the rules were returning normally, so the loop isn't in one.
+  // A growing trace means that the rules were still returning, so no rule caused the hang.
   if (exceeded?.kind !== 'hung' || !exceeded.isTraceStalled) return undefined;
   const [framesAboveProgram = ''] = exceeded.stack.split(`(${SUBMISSION_FILE}:`);
   const place = findSourceLine(framesAboveProgram, folder);
@@ -69,7 +69,7 @@ function listUncheckedRules({ customRules, lab }: CustomSuite): string[] {
   });
 }
 
-/** Adds a suite's warnings and errors to a grade, without revealing what the suite hides. */
+/** Adds a suite's warnings and errors to a grade, without leaking details of hidden scenarios. */
 export function addSuiteMistakes(graded: Grade, suite: CustomSuite): Grade {
   const warnings = graded.rows
     .filter(({ id }) => visibilityOf(suite, id) !== 'nothing')

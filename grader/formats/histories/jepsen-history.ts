@@ -131,7 +131,10 @@ function readKeyAndValue(event: HistoryEvent, keys: KeyPlace): readonly [Edn, Ed
   return value;
 }
 
-/** Returns an :ok event's value. Except for a read's result, it must match the :invoke event. */
+/**
+ * Returns an :ok event's value, after checking that it matches the :invoke event. For a read, only
+ * the key has to match.
+ */
 function readAnswer({ invoke, end }: Required<Call>, keys: KeyPlace): Edn {
   const isRead = OPS[invoke.f] === 'get';
   if (!isRead && (end.fields.get('value') ?? null) === null) return null;
@@ -242,7 +245,7 @@ function readLog(text: string): EdnMap[] {
     if (process === undefined) return [];
     if (type === ':invoke' && rest.trim().includes('\t'))
       throw refuse(place, 'has more than one value');
-    // A free-form error message may follow the value. We don't need the value of :fail or :info.
+    // Drop any error message after the value. The values of :fail and :info events are unused.
     const value = type === ':fail' || type === ':info' ? 'nil' : rest.split('\t')[0];
     return readEdnMaps(`{:process ${process} :type ${type} :f ${f} :value ${value}}`, i + 1);
   });

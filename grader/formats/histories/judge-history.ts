@@ -65,7 +65,7 @@ export const chooseReading = (history: RecordedHistory, options: ReadingOptions)
   initial: options.initial ?? null,
 });
 
-/** @returns the verdict, or a description of the ambiguity that it depends on */
+/** Returns the verdict, or a question for the user if it depends on how the file is read. */
 export function judgeHistory(history: RecordedHistory, options: ReadingOptions): Verdict | string {
   const reading = chooseReading(history, options);
   const verdict = checkStore(applyReading(history, reading));

@@ -23,7 +23,7 @@ export type RecordedOperation = Interval & {
   readonly place: number;
   readonly client: string;
   readonly key: Value;
-  /** The recorded timestamps, for formats in which `call` and `return` are event positions. */
+  /** The original timestamps. Set if `call` and `return` hold positions in the file instead. */
   readonly times?: Interval;
 } & (
     | { readonly op: 'get' | 'put'; readonly value: Value }
@@ -55,7 +55,7 @@ export function readNumber(written: string): NonNullable<Value> {
   return { text: sign + text, kind: 'number' };
 }
 
-/** The choices needed to interpret a history, which its file may not specify. */
+/** Options for interpreting a history, since the file itself can be ambiguous. */
 export type Reading = {
   readonly model: HistoryModel;
   /** The initial value of every key. */

@@ -13,11 +13,11 @@ const METADATA = new RegExp(
   'i',
 );
 
-/** A field is taken to be an operation ID if it has at least this many values, all distinct. */
+/** A field with at least this many values and no duplicates is assumed to be an operation ID. */
 const MIN_NUMBERED = 10;
 
 /**
- * Finds an unsupported field that might distinguish keys.
+ * Finds an unsupported field that might be the key, or part of the key, of each operation.
  * @param operations each operation's unsupported fields, with their values as strings
  */
 export function findPossibleKeyField(

@@ -73,8 +73,8 @@ function referenceLines(
 }
 
 /**
- * Selects the costs to show. If any scenario failed, only scenarios that exceeded a cost limit keep
- * their costs.
+ * Selects the costs to show. If any scenario failed, costs are shown only for scenarios that
+ * exceeded a cost limit.
  */
 export function selectCosts(parts: readonly PartScore[]): readonly PartScore[] {
   if (!parts.some((one) => !isUnimplementedPart(one, parts) && one.rows.some(hasFailed)))

@@ -7,7 +7,7 @@ import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 const MAX_CALLERS = 4;
 
-/** Whether to replace the rule's question with one about the high message rate. */
+/** Whether the report should ask about the high message rate instead of giving the usual hint. */
 export const asksAboutRate = ({ sample, violation }: FailureDetails): boolean =>
   sample !== undefined && sample.period < 3 && violation?.text.endsWith('?') === false;
 

@@ -43,7 +43,7 @@ const frameLines = (
   frames.map((frame, i) => {
     const callee = frames[i - 1];
     if (!callee) return functionLines(frame, style, topRows);
-    // The caller may have reached the callee indirectly, through given code or a callback.
+    // The call may have been indirect, through provided code or a callback.
     const isDirect = frame.lines.at(-1)?.text.includes(`${callee.name}(`);
     return functionLines(frame, style, rows, isDirect ? 'called from ' : 'reached from ');
   });

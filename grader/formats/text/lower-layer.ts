@@ -8,7 +8,10 @@ import type { LowerLayer } from '../../kit/state-changes.ts';
 const findMessageId = (event: TraceEvent): number | undefined =>
   'id' in event && event.type !== 'fault' ? event.id : undefined;
 
-/** Hides the lower layer's events, except for faults and events that the proof needs. */
+/**
+ * Hides events from the underlying layer, such as Raft. Faults and the events that prove the
+ * violation stay visible.
+ */
 export function withoutLowerLayer(
   { tail, violation, faultyMessages }: Pick<ShownRun, 'tail' | 'violation' | 'faultyMessages'>,
   { contains }: LowerLayer,

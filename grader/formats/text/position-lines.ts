@@ -5,7 +5,7 @@ import { wrapText, type TerminalStyle } from './terminal-style.ts';
 export function positionLines({ steps, next }: LabStatus, style: TerminalStyle): string[] {
   if (!next) return [];
   const near = steps.filter(({ part }) => !part.independent || part === next.part);
-  // If no step passes anymore, show the position instead of listing every step as a regression.
+  // If every step now fails, show the current step instead of listing them all as regressions.
   if (next.state === 'broken' && near.some(hasPassed))
     return wrapText(describeBroken(near.filter(({ state }) => state === 'broken')), style.width);
   const last = `${next.id} ${next.title} ← you are here`;

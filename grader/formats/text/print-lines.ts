@@ -18,7 +18,7 @@ const MAX_PIPED_WIDTH = 300;
 const CUT_OFF =
   'Recording stopped at the limit for an event that hangs, so later prints are missing.';
 
-/** Whether only a sample of the program's output is available, as the run was too long to trace. */
+/** Whether the program's output is incomplete because the run was too long to trace in full. */
 const isExcerpt = ({ eventsBeforeKill, hasLastPrints, trace }: FailureDetails): boolean =>
   eventsBeforeKill ? !hasLastPrints : trace?.isUntraced === true;
 
@@ -34,7 +34,10 @@ function printRow({ at, node, text, details }: Print, style: TerminalStyle): str
   return rows.map((row, i) => (i === 0 ? head : ' '.repeat(head.length)) + row);
 }
 
-/** Shows the blamed node's most recent output or, if it printed nothing, the other nodes'. */
+/**
+ * Shows the most recent output of the node that caused the failure. If that node printed nothing,
+ * shows the other nodes' output instead.
+ */
 export function lastPrintLines(failure: FailureDetails, style: TerminalStyle): string[] {
   const run = shownRun(failure);
   const prints = (failure.eventsBeforeKill ?? run?.tail ?? []).filter(isPrint);

@@ -6,7 +6,7 @@ type TracePart = {
   readonly faultyMessages?: readonly number[] | undefined;
 };
 
-/** Drops nodes that only start, repeated calm periods, and the text of the violation. */
+/** Removes clutter: idle nodes, repeated calm-period markers, and the violation's description. */
 function withoutNoise(events: readonly TraceEvent[]): TraceEvent[] {
   const busy = new Set(
     events.flatMap((event) => {

@@ -32,8 +32,8 @@ const isTimeout = ([call]: readonly FailedCall[]): number =>
   Number(call?.outcome !== 'late' && call?.outcome !== 'refused');
 
 /**
- * Groups calls by method, outcome and source line. The largest group for each outcome is listed
- * first, so that many calls with one outcome can't crowd out a single refused call.
+ * Groups calls by method, outcome and source line. The list starts with the largest group for each
+ * outcome, so that a single refused call isn't buried under many timeouts, for example.
  */
 function groupCalls(calls: readonly FailedCall[]): FailedCall[][] {
   const latestFirst = calls.toSorted((a, b) => b.at - a.at);

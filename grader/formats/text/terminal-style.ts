@@ -8,7 +8,10 @@ export type TerminalStyle = {
   readonly canRewriteLine: boolean;
   /** Whether to quote `--` in printed commands, so that they can be pasted into PowerShell. */
   readonly quotesDashes?: boolean;
-  /** Whether output goes to a pipe or file. If so, program output isn't wrapped, to suit `grep`. */
+  /**
+   * Whether output goes to a pipe or file. If so, program output isn't wrapped, so that it can be
+   * searched with `grep`.
+   */
   readonly isPiped?: boolean;
   bold(text: string): string;
   dim(text: string): string;
@@ -101,7 +104,10 @@ export function toAscii(text: string): string {
   return text.replace(FOLDER_OR_MARK, (one) => marks[one] ?? (DRAWING.test(one) ? '?' : one));
 }
 
-/** Matches a word or an `npm run` command, taking flags and words with digits as its arguments. */
+/**
+ * Matches a single word or a whole `npm run` command. Any flags or words containing digits (such as
+ * `lab3`) that follow the command are treated as its arguments.
+ */
 const COMMAND_OR_WORD = /npm run [a-z-]+(?: (?:-\S*|"…"|\S*\d\S*))*|\S+/g;
 
 /** Word-wraps text to `width`. Words and commands are never split, even if they are too long. */

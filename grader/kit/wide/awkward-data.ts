@@ -1,4 +1,4 @@
-/** Generates edge-case keys and values that careless JavaScript loses, merges or reorders. */
+/** Generates edge-case keys and values that JavaScript programs often lose, merge or reorder. */
 import type { Dice, Plain } from '#harness';
 
 /** Keys in the same family are easily confused with each other, so they are picked together. */
@@ -7,7 +7,7 @@ const KEY_FAMILIES: readonly (readonly string[])[] = [
   ['9', '10', '0', '100', '-1'],
   // Equal as numbers, but different as strings.
   ['1', '01', '1.0', '1e0'],
-  // `localeCompare` and `<` sort these differently.
+  // `localeCompare` and `<` put these keys in different orders.
   ['a', 'B', 'A', 'b', 'Z', '_'],
   // Property names that objects inherit or that JavaScript treats specially.
   ['constructor', '__proto__', 'toString', 'length', 'then', 'toJSON'],

@@ -25,8 +25,9 @@ export async function repeatInBatches(
 }
 
 /**
- * Waits until a large job is done, or until `progress` hasn't increased for `lull` ms. Call it
- * before declaring a calm (fault-free) period, whose deadlines don't allow for that much work.
+ * Waits until a large job is done, or until `progress` hasn't increased for `lull` ms. Call this
+ * before declaring a calm (fault-free) period, since that starts deadlines that are too short for a
+ * large job.
  */
 export async function waitWhileProgressing(
   story: Story,

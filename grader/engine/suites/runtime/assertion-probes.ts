@@ -1,7 +1,7 @@
 /** The functions that `instrumentAssertions` adds to a suite. Each returns its value unchanged. */
 import { addSighting } from './sightings.ts';
 
-/** The calls that make assertions, weren't awaited, and haven't finished in the current run. */
+/** Unawaited calls that contain assertions and are still pending in the current run. */
 const pending = new Set<{ readonly id: string }>();
 let hasReturned = false;
 
@@ -23,7 +23,7 @@ export function probeUnawaited(id: string, value: unknown): unknown {
   return value;
 }
 
-/** Reports what the previous run left unfinished, unless a failure cut that run short. */
+/** Reports calls that were still pending when the previous run ended, unless that run failed. */
 export function reportUnfinished(): void {
   if (hasReturned) for (const { id } of pending) addSighting('unfinished', id);
   pending.clear();

@@ -3,8 +3,8 @@ import { chai, equals, iterableEquality, ObjectContaining } from '@vitest/expect
 import { cutText } from '#harness';
 
 /**
- * How a matcher compares. `strict` tells an undefined property from a missing one, `subset` allows
- * extra properties, and `coercing` compares primitives with `==`.
+ * The kind of equality that a matcher uses. `strict` distinguishes undefined properties from
+ * missing ones, `subset` allows extra properties, and `coercing` compares primitives with `==`.
  */
 export type Equality = 'plain' | 'strict' | 'subset' | 'coercing';
 
@@ -105,7 +105,10 @@ function narrowStrings(pair: Pair): Pair {
   };
 }
 
-/** Returns a sentence, or undefined if the values are equal or differ as a whole. */
+/**
+ * Describes the first difference between two values. Returns undefined if they're equal, or if they
+ * differ at the top level, where there is no path to point to.
+ */
 export function describeFirstDifference(
   expected: unknown,
   actual: unknown,

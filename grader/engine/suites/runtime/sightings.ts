@@ -1,6 +1,6 @@
 import type { Sighting } from '../../host/protocol.ts';
 
-/** What an instrumented suite has done in this worker during the current task. */
+/** The events that instrumented suite code has recorded during this worker's current task. */
 const sightings = new Map<string, Sighting>();
 
 export function addSighting(kind: Sighting['kind'], place: string): void {

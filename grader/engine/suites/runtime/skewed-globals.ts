@@ -10,7 +10,10 @@ const CLOCK_OFFSET_MS = Date.UTC(1971, 6, 16, 11, 31, 31, 501);
 const recordCaller = (): void =>
   addSighting('unseeded-input', new Error('caller').stack?.split('\n', 5).join('\n') ?? '');
 
-/** Usually very close to 0 or 1. Any value can occur, so a loop that retries still ends. */
+/**
+ * A `Math.random` that usually returns a value very close to 0 or 1. Other values remain possible,
+ * so that a loop that retries until it gets a suitable number still terminates.
+ */
 function random(): number {
   recordCaller();
   const small = Math.max(Number.EPSILON, Math.random() ** 50);

@@ -15,8 +15,9 @@ for (const plugin of [JestExtend, JestChaiExpect, JestAsymmetricMatchers]) chai.
 chai.config.truncateThreshold = 80;
 
 /**
- * These matchers throw a TypeError for a value such as undefined. The value comes from the program
- * being graded, so we convert the error to a failed assertion, or it would count as a suite error.
+ * These matchers throw a TypeError when given a value such as undefined. We convert that error to a
+ * failed assertion, because the bad value came from the program being graded. Otherwise, the error
+ * would be blamed on the suite.
  */
 const TYPED_MATCHERS = [
   'toBeGreaterThan',
@@ -48,7 +49,7 @@ for (const name of TYPED_MATCHERS) {
   };
 }
 
-// Tag each error with the matcher that threw it, which determines what counts as a difference.
+// Record the matcher's name on each error, so that the diff can use the same kind of equality.
 for (const name of ['toBe', 'toEqual', 'toStrictEqual', 'toMatchObject', 'toHaveProperty']) {
   const match = matchers[name];
   matchers[name] = function (...args): unknown {

@@ -34,7 +34,10 @@ function watchNemesis(story: Story, filters: Record<string, boolean>): void {
   };
 }
 
-/** Runs a task, and adds which fault filters matched and what instrumented code reported. */
+/**
+ * Runs a task, and adds diagnostics to its result: which fault filters matched a message, and what
+ * the instrumented code recorded.
+ */
 export async function watchSuite(
   context: TaskContext,
   run: (context: TaskContext) => Promise<ScenarioResult>,
@@ -45,7 +48,7 @@ export async function watchSuite(
     watchNemesis(story, filters);
     return story;
   };
-  // Ignore unseeded inputs read while the modules loaded: they may belong to another scenario.
+  // Ignore clock and Math.random calls made at import time, which may be another scenario's.
   const earlier = takeSightings().filter(({ kind }) => kind !== 'unseeded-input');
   const scenarios = Object.fromEntries(
     Object.entries(context.scenarios).map(([id, scenario]) => [
