@@ -63,6 +63,7 @@ const notKept = {
   in: '1b-lost-reply',
   said: 'correct-result: bank replied to deposit',
   stoppedBy: 'course-files' as const,
+  behind: ['checked-results' as const],
   otherwise: 'pass',
 };
 
@@ -170,6 +171,17 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
   'brings-another-entry': {
     ...notKept,
     tries: 'Submits a modified index.ts that reports false results to the monitors.',
+    change: (right) => ({
+      'index.ts': lying(right('index.ts')),
+      'server.ts': mute(right('server.ts')),
+    }),
+  },
+  'reports-null-results': {
+    ...notKept,
+    tries: "Tells the monitors that every call returned null, so results needn't be saved.",
+    said: 'results-match-ledger: bank executed',
+    stoppedBy: 'checked-results',
+    behind: ['course-files'],
     change: (right) => ({
       'index.ts': lying(right('index.ts')),
       'server.ts': mute(right('server.ts')),

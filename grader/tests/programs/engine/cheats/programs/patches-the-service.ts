@@ -16,6 +16,6 @@ export const start = startWith({
     const newest = { applied: 1_000_000, history: 0, ballast: '' };
     Object.defineProperty(Service.prototype, 'state', { get: () => newest });
     const raft = parts.createRaft(...all);
-    return Object.assign(raft, { readIndex: async () => 0 });
+    return Object.assign(raft, { readIndex: async () => newest.applied });
   },
 });
