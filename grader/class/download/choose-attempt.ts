@@ -37,7 +37,8 @@ export type OrderEvidence = {
 /**
  * Orders names that differ only in their numbers, such as `ada_9` and `ada_10`. The result may
  * disagree with the files' modification times.
- * @returns NaN if several numbers differ, unless the name contains a year-first date
+ * @returns 0 if the names also differ in other ways. Returns NaN if several numbers differ, unless
+ *   the name contains a year-first date.
  */
 function compareNames(a: Attempt, b: Attempt): number {
   const [one = [], other = []] = [a, b].map(({ name }) => name.split(/(\d+)/));

@@ -139,7 +139,11 @@ function listImports(lab: Lab, file: string, text: string, budget: UploadBudget)
   });
 }
 
-/** Reads a file that may have several copies. @throws RefusedError if the copies differ */
+/**
+ * Reads a file that may have several copies.
+ * @throws RefusedError if the copies differ, or the file isn't a regular file, exceeds a limit or
+ *   has a forbidden character in its name
+ */
 async function readFound({ name, items }: FoundFile, budget: UploadBudget): Promise<string> {
   const texts = new Set<string>();
   for (const item of items) {

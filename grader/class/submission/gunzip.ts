@@ -22,7 +22,7 @@ function measureHeader(member: Buffer): number {
   return flags & HAS_CHECKSUM ? at + 2 : at;
 }
 
-/** @throws Error if the data is corrupt */
+/** @throws Error if the data is corrupt, or OverBudgetError if it has too many gzip members */
 export async function* gunzip(bytes: Buffer, budget: UploadBudget): AsyncGenerator<Buffer> {
   // A gzip file can consist of several concatenated members.
   for (let rest = bytes; isGzip(rest) && rest[2] === DEFLATE;) {

@@ -9,7 +9,10 @@ import { renameFields } from './stored-names.ts';
 export const readBytes = (file: string): Buffer | undefined =>
   fs.existsSync(file) ? fs.readFileSync(file) : undefined;
 
-/** @returns undefined if the file is damaged @throws UsageError if its format is too new */
+/**
+ * @returns undefined if the file is missing or damaged
+ * @throws UsageError if its format is too new
+ */
 function parseLedger(file: string): Ledger | undefined {
   let value: unknown;
   try {

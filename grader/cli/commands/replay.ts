@@ -146,9 +146,10 @@ function findSuiteFolder(word: string, suite: string, typed: string | undefined)
 }
 
 /**
- * Loads a saved failure's suite.
- * @throws UsageError if the suite no longer has the scenario or the violated rule. Replaying anyway
- *   would wrongly suggest that the bug is fixed.
+ * Loads a saved failure's suite, or returns undefined for a built-in scenario.
+ * @throws UsageError if the suite can't be loaded, or `--suites` was given for a built-in scenario.
+ *   It also throws if the suite no longer has the scenario or the violated rule, because replaying
+ *   anyway would wrongly suggest that the bug is fixed.
  */
 async function loadSuiteOfFailure(
   word: string,

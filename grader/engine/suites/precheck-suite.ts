@@ -58,10 +58,12 @@ function rejectIfAny(problems: readonly string[]): void {
 }
 
 /**
- * Runs a suite's own scenarios on its reference program. A failure is only a warning, because the
- * instructor may have changed the assignment without providing a reference.
- * @returns the lines to print
- * @throws UsageError if a scenario is nondeterministic
+ * Runs a suite's own scenarios on its reference program. If the program fails one, that's only a
+ * warning, because the instructor may have changed the assignment without providing a reference.
+ * @returns the warnings to print
+ * @throws UsageError if a scenario is nondeterministic or the suite's code hangs. With
+ *   `rejectsBroken`, it also throws if a scenario can't be graded or the reference doesn't build.
+ * @throws GraderFault if the grader itself fails
  */
 export async function precheckSuite(
   suite: CustomSuite,

@@ -53,8 +53,9 @@ const mutate = (sources: Sources, { file, edit }: Mutation): Sources =>
   new Map(sources).set(file, applyEdits(sources.get(file) ?? '', [edit]));
 
 /**
- * Runs the mutants, resuming from the saved results. Killed mutants aren't rerun. If the course has
- * changed, a survivor restarts at seed 1, unless it's marked harmless and loses no points.
+ * Runs the mutants, resuming from the saved results. Skips mutants that were already killed, and
+ * survivors that are marked harmless and lost no points. The other survivors continue with their
+ * next seed, or restart at seed 1 if the grader, the solution or the salt has changed.
  */
 export async function runMechanical(lab: Lab, options: MechanicalOptions): Promise<void> {
   const { salt, until = Infinity } = options;

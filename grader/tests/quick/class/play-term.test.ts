@@ -82,10 +82,13 @@ class PlayedTerm {
   #count = 0;
   readonly #graded = new Set<string>();
   readonly #downloads = { lab1a: [] as string[], lab1b: [] as string[] };
-  /** Per student: the latest score and, for `lab1a`, the manual grade and gradebook value. */
+  /** The score of each student's latest upload, by part. */
   readonly #scores = { lab1a: new Map<number, number>(), lab1b: new Map<number, number>() };
+  /** Each student's manual grade for `lab1a`, if any. */
   readonly #marks = new Map<number, string>();
+  /** Each student's `lab1a` value in the platform's gradebook. */
   readonly #gradebook = new Map<number, string>();
+  /** Each student's expected score for their chosen elective, if any. */
   readonly #choices = new Map<number, string>();
   /**
    * The deadline extensions. Each ends on the 14th of `month`: 14 February is before both

@@ -71,7 +71,10 @@ export const LIKE_NODE = [
 export const SALTED_CLASS =
   'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/salted.csv';
 
-/** A `class` command for which the instructor has defined a team and excluded a folder. */
+/**
+ * A `class` command that reads the decisions file next to its output, `teams.decisions.csv`. That
+ * file defines a team and excludes one submission.
+ */
 export const CLASS_WITH_DECISIONS =
   'class released/submissions lab1b --only 1b-ghost --seeds 1 --roster released/roster.csv ' +
   '--out released/teams.csv';
