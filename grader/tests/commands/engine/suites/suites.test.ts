@@ -91,7 +91,7 @@ describe('a scenario error is reported with its location, and the others still r
     const found = await checkScenario((text) =>
       editSource(text, 'story.startServers(', 'story.startServants('),
     );
-    expect(found?.problem).toMatch(/^scenarios\/3a-mine\.ts:16: .*startServants is not a function/);
+    expect(found?.problem).toMatch(/^scenarios\/3a-mine\.ts:17: .*startServants is not a function/);
   });
 
   test('a missing file', async () => {
