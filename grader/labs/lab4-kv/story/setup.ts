@@ -63,6 +63,8 @@ type ReplicaGroup = {
   readonly key: Key;
   /** Whether the scenario's step requires snapshots. */
   readonly hasSnapshots: boolean;
+  /** Restart the group only after it has saved a snapshot. */
+  readonly needsSnapshot?: boolean;
 };
 
 /**
@@ -113,7 +115,7 @@ export async function varyRecovery(story: KvStory, group: ReplicaGroup): Promise
     undefined,
     buildBacklog,
     undefined,
-    group.hasSnapshots ? restartGroup : undefined,
+    group.hasSnapshots && !group.needsSnapshot ? restartGroup : undefined,
     undefined,
   ]);
   // Require a successful write first, since restarting a stuck server could hide the bug.

@@ -154,7 +154,9 @@ class FinalCheck {
     // skip it in transaction scenarios, which restart groups themselves.
     if (!isBareMajority && !story.hasTransactions) {
       const group = { servers: listServers(), key: createKey(shardOf(key)), hasSnapshots: true };
-      await varyRecovery(story, group);
+      // The assignment lets a lagging replica reply `wrong-group` without using the log. If a whole
+      // group restarted from its log, every replica would lag, and no request would reach Raft.
+      await varyRecovery(story, { ...group, needsSnapshot: group.servers.length > 1 });
     }
     await deliverLateSteps(story, key, listServers);
     await deliverLateRequests(story);

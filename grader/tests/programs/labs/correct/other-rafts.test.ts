@@ -38,3 +38,11 @@ test.each([
   const { rows } = await finishGrade(grade({ target, entry, only, seedKey, jobs: 1 }));
   expect(rows.map(({ verdict }) => verdict)).toEqual(['pass']);
 });
+
+test("a group that checks ownership on arrival isn't restarted without a snapshot", async () => {
+  const lab = findLab('lab5');
+  const entry = path.join(gradingFolder(lab), 'variants/parts-a-to-c/chattiest.ts');
+  const options = { target: { lab }, entry, base: 'solution', only: '5b-groups-of-three', jobs: 1 };
+  const { rows } = await finishGrade(grade({ ...options, seed: 77, seedKey: 'k256315d98953a62a' }));
+  expect(rows.map(({ verdict }) => verdict)).toEqual(['pass']);
+});
