@@ -53,8 +53,9 @@ class FinalCheck {
     const hasStore = this.#step >= 'B1' && story.serverIds.length > 0;
     if (hasStore && this.#listClients().length === 0)
       story.startClients(['reader'], story.hasTransactions ? 1 : 0);
+    // Part D requires a clerk to release an abandoned lock only on a fault-free network.
     const majority =
-      hasStore && endsWithBareMajority(story, this.#scenario)
+      hasStore && !story.hasTransactions && endsWithBareMajority(story, this.#scenario)
         ? keepBareMajority(story, Object.values(story.serversOf(story.groupIds)))
         : undefined;
     this.#minority = majority?.minority ?? [];

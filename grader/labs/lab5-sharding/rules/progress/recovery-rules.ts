@@ -34,12 +34,13 @@ class RecoveryRules extends RulesWithFacts<Context, RunFacts> {
   #hasTransactions = false;
 
   /**
-   * Forwards calls, returns and crashes to Lab 4's monitor. Messages aren't forwarded: the monitor
+   * Forwards calls, returns and faults to Lab 4's monitor. Messages aren't forwarded: the monitor
    * needs them only to detect stuck calls, and Lab 5's `calls-succeed` already covers those.
    */
   observe(event: TraceEvent): void {
     this.#quiet.observe(event);
-    if (event.type === 'return' || event.type === 'crash') this.#monitor.observe(event);
+    if (event.type === 'return' || event.type === 'crash' || event.type === 'fault')
+      this.#monitor.observe(event);
     if (event.type !== 'invoke') return;
     this.#hasTransactions ||= event.method === 'transact';
     // Skip attempts that may fail in a correct program: a request without a clerk can be blocked by
