@@ -1,6 +1,9 @@
 import { view as kvView } from '../lab4-kv/view.ts';
 
-/** Lab 4 rules that don't apply to the sharded store. */
+/**
+ * Lab 4 rules that don't apply to the sharded store. Lab 5 has its own `keeps-recent-sessions`,
+ * which checks replies instead of snapshots.
+ */
 const WITHOUT = new Set([
   'log-stays-short',
   'snapshot-is-small',
@@ -21,7 +24,10 @@ const STORE_CHECKS = Object.fromEntries(
 const STEP = ['wire-format', 'moves-by-the-map'];
 const PLAN = ['shards-have-owners', 'balanced', 'few-moves', 'only-the-change'];
 
-/** The rules checked at each kind of event. Rules that only watch a deadline aren't listed. */
+/**
+ * The rules checked at each kind of event. Some rules aren't listed, such as those that only watch
+ * a deadline. The viewer assumes that an unlisted rule checks every event.
+ */
 export const CHECKS = {
   ...STORE_CHECKS,
   FreezeShard: STEP,

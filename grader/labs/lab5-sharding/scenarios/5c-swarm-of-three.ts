@@ -32,7 +32,7 @@ export default defineScenario({
       if (said?.method !== 'FreezeShard' || said.reply.status !== 'ok' || story.now() >= until)
         return;
       freezes++;
-      // Crash either the leader or the node that sent the freeze.
+      // Most of the time, crash either the leader or the node that sent the freeze.
       const victim = dice.pick([node, to]);
       if (dice.chance(0.3) || !story.isUp(victim)) return;
       nemesis.crash(victim, { for: dice.between(50, 400) });

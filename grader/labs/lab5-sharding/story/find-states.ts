@@ -1,6 +1,7 @@
 /**
- * Selects the node state to show in a failure report. This is the same state as in Lab 4, plus the
- * last migration step of the shard involved.
+ * Selects the node state to show in a failure report. For most rules, this is the same state as in
+ * Lab 4, plus the last migration step of the shard involved. Part A's rules and `CLERK_RULES` show
+ * no state. This file also defines `lowerLayer`, which matches Raft and routine directory events.
  */
 import type { NodeId, TraceEvent } from '#harness';
 import {

@@ -7,7 +7,7 @@ import { makeFolder, runClass, within, zip } from '../../support/class/try-class
 
 const SOLUTION = fs.readFileSync(path.join(ROOT, 'solutions/lab1-rpc/client.ts'), 'utf8');
 
-/** A correct client with three quirks: UTF-16, "(1)" in its file name, and a JavaScript helper. */
+/** A correct client with three quirks: UTF-16, a mangled file name, and a JavaScript helper. */
 const FILES = {
   'Client (1).ts': Buffer.from(`\uFEFF${SOLUTION}export { FIRST } from './waits';`, 'utf16le'),
   'waits.js': 'export const FIRST = 50;',

@@ -46,7 +46,8 @@ export async function startTestCluster(
 }
 
 /**
- * Polls until `find` returns a value. It has no timeout, so a busy machine can't cause a failure.
+ * Polls until `find` returns something other than undefined or false. It has no timeout of its own,
+ * because a busy machine could exceed one.
  */
 export async function until<T>(find: () => T | undefined | Promise<T | undefined>): Promise<T> {
   for (;;) {

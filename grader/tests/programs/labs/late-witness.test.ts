@@ -9,7 +9,7 @@ import { openOneHost } from '../../support/open-one-host.ts';
 import { createSeed } from '../../../engine/base/seeds.ts';
 
 const lab = findLab('lab3');
-/** Only one run in four reaches this scenario's witness. */
+/** Only about one run in four reaches the rarest of this scenario's witnesses. */
 const entry = (await readSuite(lab)).find(({ id }) => id === '3b-any-history');
 
 test('a scenario runs extra seeds until it reaches a rare witness', async () => {

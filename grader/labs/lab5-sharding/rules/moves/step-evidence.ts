@@ -23,7 +23,7 @@ export class StepEvidence {
   readonly #arrivals: Arrival[] = [];
   readonly #handovers: Handover[] = [];
   readonly #shards = new Map<number, Shard>();
-  /** The shard accessed by the call that just returned. Undefined after any other kind of event. */
+  /** The shard accessed by the `call` or `ask` that just returned. Otherwise undefined. */
   #shard: Shard | undefined;
   /** Whether the call went through a clerk. If not, the proof cites only suspicious steps. */
   #isClerkCall = false;
@@ -89,7 +89,8 @@ export class StepEvidence {
     );
     const isDuplicate = (arrival: Arrival): boolean =>
       this.#arrivals.find(({ step }) => step.call === arrival.step.call) !== arrival;
-    // Always cite the newest duplicate install, because it may have overwritten the shard's data.
+    // If any of these steps are duplicate installs, cite the one with the highest configuration
+    // number, because it may have overwritten the shard's data.
     const install = all
       .filter((one) => one.step.method === 'InstallShard' && isDuplicate(one))
       .toSorted((a, b) => a.step.args.num - b.step.args.num)

@@ -1,4 +1,7 @@
-/** Checks Lab 3's safety rules separately for each group, since each is its own Raft cluster. */
+/**
+ * Checks Lab 3's safety rules separately for each group that has more than one server. Each such
+ * group is its own Raft cluster.
+ */
 import type { NodeId, TraceEvent } from '#harness';
 import { parseReply, parseRequest } from '#kit/lab3';
 import { raftRulesMonitor as kvRaftMonitor } from '#kit/lab4';

@@ -27,7 +27,7 @@ function parseLockMessage(message: Plain): LockMessage | undefined {
 export class Obstacles {
   /** The latest prepare reply for each client and server, if it was `locked`. */
   readonly #locks = new Map<string, KnownLock>();
-  /** The client that first locked keys for each transaction. */
+  /** The client that sent each transaction's first prepare request. */
   readonly #owners = new Map<string, NodeId>();
   /** For each client, the latest request by any node to abort one of its transactions. */
   readonly #aborts = new Map<string, Evidence>();

@@ -36,8 +36,8 @@ class TransactionMonitor extends Rules<Context> implements Monitor {
   /** The key-value pairs written so far. */
   readonly #versions = new Set<string>();
   /**
-   * False once a value has been written to the same key twice. The checker needs unique values to
-   * tell which write a read saw.
+   * False once a call appends, writes null, or repeats a key's value while `#serial` is still
+   * exact. The checker needs unique values to tell which write a read saw, so `#serial` takes over.
    */
   #areValuesDistinct = true;
   readonly #open = new Map<number, Transaction>();

@@ -1,7 +1,7 @@
 /**
  * A store that is as eager and chatty as the contract permits. Clerks and controllers poll the
- * directory, and all controllers run every migration. Servers reply `wrong-group` as soon as a
- * request arrives, without going through the log.
+ * directory, and controllers also run each other's migrations. In Parts B and C, a server that
+ * doesn't serve a request's shard replies `wrong-group` at once, without going through the log.
  */
 import type { NodeId } from '#harness';
 import type { ClientRequestArgs } from '#lab4';
@@ -32,7 +32,9 @@ class CarefulController extends ShardController {
   }
 }
 
-/** Runs alongside each controller, and migrates the shards of every configuration it finds. */
+/**
+ * Runs alongside each controller. It polls for the newest configuration and migrates its shards.
+ */
 class MapWatcher extends ShardController {
   protected override async recover(): Promise<void> {
     for (; ; await this.env.sleep(100)) await super.recover();

@@ -1,6 +1,6 @@
 /**
  * As slow and lazy as the contract permits. Controllers start late, back off, move one shard at a
- * time, and delete at the last moment. Clerks wait before they read the map again.
+ * time, and wait 1.5 seconds before each delete. Clerks wait before they read the map again.
  */
 import type { Millis } from '#harness';
 import { startWith } from '../../../../../labs/lab5-sharding/node.ts';

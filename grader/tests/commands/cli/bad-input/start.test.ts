@@ -8,7 +8,7 @@ import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts'
 
 const SYSTEM = `${process.platform}-${process.arch}`;
 
-/** A minimal course with three packages, just enough to run a command's startup code. */
+/** A minimal course with only the grader's .mjs files, enough to run a command's startup code. */
 const folder = createSharedFolder('100%-');
 beforeAll(() => {
   const filter = (file: string): boolean =>
@@ -19,7 +19,10 @@ beforeAll(() => {
 
 const write = (file: string, text: string): string => writeFiles(folder, { [file]: text });
 
-/** Writes these packages' manifests to node_modules, and returns what the command prints. */
+/**
+ * Writes these packages' manifests to node_modules, and runs the command. Returns 'started', or the
+ * exit code and the error message.
+ */
 async function startWith(
   installed: Readonly<Record<string, object | string>>,
   command = 'grade',

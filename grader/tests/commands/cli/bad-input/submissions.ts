@@ -187,7 +187,7 @@ const MUCH: readonly BadSubmission[] = [
   ),
 ];
 
-/** The heading for submissions that the grader has to stop. */
+/** The heading for submissions that run until the hang timeout stops them. */
 export const ENDED = 'Code that hangs';
 
 /** The submissions, grouped by their heading in the snapshot. */

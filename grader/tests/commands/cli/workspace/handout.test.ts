@@ -90,9 +90,7 @@ function findExamAnswers(texts: Texts): string[] {
   return [...texts].filter(([, text]) => hasAnswers(text)).map(([file]) => file);
 }
 
-/**
- * Builds the site using the course package installed in a workspace. Omits the editor's scripts.
- */
+/** Builds the site, without the editor, using the course package installed in a workspace. */
 function buildWorkspaceSite(texts: Texts, folder: string): Texts {
   for (const [file, text] of texts) {
     fs.mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });

@@ -28,8 +28,8 @@ const needsOlderNode = (name: DefenceName): boolean =>
   !all.some(({ declaration }) => declaration.stoppedBy === name);
 
 /**
- * The defenses that get a control test. The `time-to-` entries are left out, because they only make
- * a limit trigger sooner.
+ * The defenses that get a control test. The `time-to-` entries are left out, because their edits
+ * only change the grader's timing. So are defenses whose cheats all need an older Node version.
  */
 const controls = (Object.keys(DEFENCES) as DefenceName[]).filter(
   (name) => !name.startsWith('time-to-') && !needsOlderNode(name),

@@ -32,8 +32,8 @@ const nextOf = (iterator: object): (() => unknown) =>
   (Object.getPrototypeOf(iterator) as Iterator<unknown>).next;
 
 /**
- * One method per built-in type that stays mutable when frozen. Each method throws if called on any
- * other type, so it works as a brand check.
+ * Built-in types that stay mutable when frozen, with one method for each. The method throws if
+ * called on any other type, so it works as a brand check.
  */
 const MUTABLE_INTERNALS: Readonly<Record<string, (this: unknown, ...all: never[]) => unknown>> = {
   Map: Map.prototype.has,

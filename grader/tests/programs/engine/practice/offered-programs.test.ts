@@ -24,8 +24,8 @@ describe.each(LABS)('puzzles for $id', (lab) => {
   afterAll(() => pool.workers.end());
 
   /**
-   * Runs the first scenario that catches the puzzle's bug, and returns the broken rule, if any,
-   * with its seed.
+   * Runs the first scenario that catches the puzzle's bug, and returns the broken rule with its
+   * seed. If no rule was broken, `rule` is the build error or the verdict instead.
    * @param seed the last seed to run (at least three run). Defaults to the usual seed count.
    */
   async function findBrokenRule(folder: string, puzzle: NamedPuzzle, seed?: number) {

@@ -47,7 +47,7 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
 const WAITING_SAMPLE = 4;
 /**
  * Mutant and delay pairs that are always tested. A delay is most likely to hide the bug in Lab 7's
- * naive register. The other mutants are caught only if the scenario adapts to a slow program.
+ * `never-retries`. The other mutants are caught only if the scenario adapts to a slow program.
  */
 const ALWAYS_WAITING = [
   'd7-server-forgets-first, env.sleep(1800) before each message',

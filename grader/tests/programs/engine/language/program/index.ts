@@ -1,6 +1,6 @@
 /**
- * The Lab 2 solution, with workers that first use every feature that docs/language.md allows. The
- * workers send the results in a call, so the run's digest depends on every result.
+ * The Lab 2 solution, with workers that also use a broad sample of the features in
+ * docs/language.md. The workers send the results in a call, so the run's digest depends on them.
  */
 import { startWith } from '../../../../../../labs/lab2-mapreduce/node';
 import { parts } from '../../../../../../solutions/lab2-mapreduce/index.js';
