@@ -76,7 +76,10 @@ export class Journal {
     this.#byKey.set(name + line.key, line);
   }
 
-  /** Returns a specific job's result, even if the submission has been regraded since. */
+  /**
+   * Returns a specific job's result, even if the submission has been regraded since. Ignores a zero
+   * that may be due to a grader failure in version 1.0.0.
+   */
   findResult(student: string, column: string, key: string): JobResult | undefined {
     const line = this.#byKey.get(JSON.stringify([student, column]) + key);
     return line && !isSuspectZero(line.result) ? line.result : undefined;

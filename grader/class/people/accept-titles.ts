@@ -19,8 +19,9 @@ const THRESHOLDS = { Canvas: 1, before: 2, after: 0 };
 type WordsByPosition = Partial<Record<keyof typeof THRESHOLDS, string[]>>;
 
 /**
- * Splits a file name into the words before and after the ID. Returns an empty object for platforms
- * other than Canvas, because they always put a person's name next to the ID.
+ * Splits a file name into the words before and after the ID. For Canvas, returns the words of the
+ * submitter's name instead. Returns an empty object if there is no ID, and for the other platforms,
+ * because they always put a person's name next to the ID.
  */
 function splitAtId(people: People, { platform, text }: Sender): WordsByPosition {
   if (platform) return platform === 'Canvas' ? { Canvas: splitPlainWords(text) } : {};

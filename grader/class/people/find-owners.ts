@@ -25,7 +25,7 @@ export type Owner = {
   /** The roster row index. Undefined for a submitter who isn't on the roster. */
   readonly row: number | undefined;
   readonly studentKey: StudentKey;
-  /** A login if there is one, or else the name of the submission. */
+  /** The student's login or another ID. Falls back to their name or the submission's name. */
   readonly id: string;
   /** A display name, such as "Ada Lovelace (ada)". */
   readonly label: string;

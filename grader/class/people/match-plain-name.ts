@@ -151,9 +151,9 @@ const GENERIC_WORD =
 const dropVowels = (word: string): string => word.replaceAll(/[aeiouyø]/g, '');
 
 /**
- * Marks an ID match as ambiguous if most of the words next to the ID don't resemble the student's
- * name or login. The words don't have to match a different student. Up to half of them may differ,
- * to allow for name changes and alternative spellings.
+ * Marks an ID match as ambiguous if the words next to the ID don't resemble the student's name or
+ * login. The words don't have to match a different student. To allow for name changes and
+ * alternative spellings, it's enough if two of the words agree, or half of them.
  */
 export function checkAdjacentWords(people: People, words: readonly string[], match: Match): Match {
   if (match.kind !== 'found' || people.findName(words).some(({ row }) => match.rows.includes(row)))

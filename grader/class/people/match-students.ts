@@ -20,7 +20,11 @@ export type AuthorDetails = Pick<Attempt, 'sender' | 'uploads' | 'folder' | 'nam
 
 const hasChosenName = ({ platform }: Sender): boolean => !platform || platform === 'Blackboard';
 
-/** Finds words that start every file name or appear in nearly all, and that match no student. */
+/**
+ * Finds the words that don't identify anyone, such as the assignment's title. These start every
+ * file name or appear in nearly all, and match no student. The title in the name of a GitHub
+ * Classroom folder is always included.
+ */
 function findSharedWords(people: People, attempts: readonly AuthorDetails[]): Set<string> {
   const chosen = attempts.filter(({ sender }) => hasChosenName(sender));
   const names = [...new Set(chosen.map(({ sender }) => sender.text))].map(splitPlainWords);

@@ -1,4 +1,4 @@
-/** Finds students' teams. The latest upload from any member counts for the whole team. */
+/** Finds the teams that students belong to, so that members can share their uploads. */
 import type { Attempt } from '../download/read-download.ts';
 import { addTo } from './people.ts';
 

@@ -30,7 +30,10 @@ export type ChosenFiles = {
 /** Control characters, which terminals interpret, and characters that Windows bans in paths. */
 const FORBIDDEN_CHARACTER = /[\p{Cc}<>:"|?*\\]/u;
 
-/** Matches any quoted relative path, since it may be an import. False positives are harmless. */
+/**
+ * Matches quoted relative paths, since they may be imports. A false positive at most selects an
+ * extra source file.
+ */
 const RELATIVE_PATH = /(?=(['"])(\.\.?(?:\/.{0,300}?)?)\1)/g;
 
 /** Scanning this many bytes for imports takes about as long as examining one folder entry. */

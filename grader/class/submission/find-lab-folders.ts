@@ -93,8 +93,8 @@ async function hasFunction(item: Item, name: string, budget: UploadBudget): Prom
 
 /**
  * Identifies the lab for files outside a standard lab folder. File names can be misleading: a Raft
- * submission may have a `consensus.ts`, and a Lab 7 submission may have a `raft.ts`. For such
- * names, we also check the files' contents.
+ * submission may have a `consensus.ts`, and a Lab 7 submission may have a `raft.ts`. For such a
+ * name, we also check the file's contents, unless the name belongs to the only lab being graded.
  */
 async function identifyLab(
   items: readonly Item[],

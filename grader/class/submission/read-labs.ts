@@ -71,7 +71,11 @@ async function readProgram(folder: LabFolder, budget: UploadBudget): Promise<Pro
   }
 }
 
-/** Merges a lab's files from several folders into one program, if no file appears twice. */
+/**
+ * Merges a lab's files from several folders into one program. Leaves the folders separate if a
+ * required file appears twice, if they come from different archives, or if one of them has the
+ * lab's standard name.
+ */
 function joinScattered(folders: readonly LabFolder[]): readonly LabFolder[] {
   const [first] = folders;
   if (!first || folders.some((one) => one.isNamed || one.archive !== first.archive)) return folders;

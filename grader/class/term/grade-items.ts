@@ -122,6 +122,6 @@ export function listGradeItems(ledger: Ledger | undefined, journal: Journal): Gr
   return items.toReversed().toSorted((a, b) => rank(b) - rank(a));
 }
 
-/** Hashes everything that a score depends on, apart from the program. */
+/** Hashes the course version together with the values of `--salt`, `--seeds` and `--base`. */
 export const hashVersion = (course: string, { salt, seeds, base }: Cells): string =>
   digestOf(JSON.stringify([course, salt, seeds, base]));

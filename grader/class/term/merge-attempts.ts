@@ -26,7 +26,10 @@ export const isForGradeItems = (attempt: Attempt, names: readonly string[]): boo
     .map(listGradeItems)
     .some((items) => items.length === 0 || items.some((name) => names.includes(name)));
 
-/** Hashes the code of a lab and the labs it depends on. Equal digests get equal grades. */
+/**
+ * Hashes the code of a lab and the labs it depends on, so that we can recognize identical programs.
+ * Returns '' if the attempt lacks the lab.
+ */
 export function digestProgram({ parsed, history }: Attempt, lab: Lab): string {
   const program = parsed.labs[lab.id];
   const dependencies = listDependencyLabs(lab).map(({ id }) => parsed.labs[id]?.files);
@@ -38,7 +41,7 @@ export function digestProgram({ parsed, history }: Attempt, lab: Lab): string {
 
 /**
  * Whether an entry is unedited starter code. This is needed for ledgers from version 1.2.0, which
- * have no `isUntouched` field.
+ * have no `isUntouched` field. It works only for labs that don't depend on other labs.
  */
 function isStarterCode({ lab, files, digest }: LedgerEntry): boolean {
   const { folder } = LABS.find(({ id }) => id === lab) ?? {};

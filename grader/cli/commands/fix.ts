@@ -22,7 +22,10 @@ import { createPrinter } from '../terminal/printer.ts';
 import { isPassed } from '../../engine/grading/part-state.ts';
 import type { CommandLine } from './declarations/index.ts';
 
-/** The most puzzles to offer for a lab or part. Each part of Lab 3 has this many. */
+/**
+ * The most puzzles to offer for a lab or part. Each required part of Lab 3 offers this many,
+ * counting the puzzles that it takes from earlier parts.
+ */
 export const MAX_PUZZLES = 10;
 
 const findPassedParts = ({ lab }: GradeTarget, record: StepRecord): Part[] =>

@@ -1,11 +1,11 @@
 /**
- * Characters that can mislead a terminal or a reader: control characters, lone surrogates, and
- * zero-width or bidirectional formatting characters.
+ * Characters that can mislead a terminal or a reader: control characters other than newline, lone
+ * surrogates, and zero-width or bidirectional formatting characters.
  */
 const CONTROL_CHARS =
   /(?!\n)[\p{Cc}\p{Cs}\p{Default_Ignorable_Code_Point}\u2028\u2029\uFFF9-\uFFFB]/gu;
 
-/** Makes a line safe to print by replacing all control characters except our color codes. */
+/** Replaces control characters with `·` for printing. Keeps newlines and our color codes. */
 export const escapeLine = (line: string): string =>
   line
     // oxlint-disable-next-line no-control-regex -- these are our colors, such as ESC[31m
@@ -13,12 +13,16 @@ export const escapeLine = (line: string): string =>
     .map((part, i) => (i % 2 === 1 ? part : part.replace(CONTROL_CHARS, '·')))
     .join('');
 
-/** Fields that may keep their newlines, because they are parsed by line and never printed raw. */
+/**
+ * Fields that keep their newlines, because they are parsed by line. The CLI also passes `error` as
+ * the key to print its own multiline messages.
+ */
 const MULTILINE_FIELDS: ReadonlySet<string> = new Set(['stack', 'error']);
 
 /**
- * Returns a deep copy of `value` with control characters replaced by `·`. Submissions control the
- * text of errors, names and messages, and must not be able to forge lines in a report.
+ * Returns a deep copy of `value` with newlines replaced by spaces (except in `MULTILINE_FIELDS`),
+ * and other control characters by `·`. Submissions control the text of errors, names and messages,
+ * and must not be able to forge lines in a report.
  */
 export function escapeControlChars<T>(value: T, key = ''): T {
   if (typeof value === 'string') {

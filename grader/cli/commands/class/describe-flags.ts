@@ -10,7 +10,7 @@ import { toTypedPath } from '../../args/typed-path.ts';
 import type { Flags } from '../declarations/index.ts';
 import { isInColumn, type ItemMatch, type KnownTable } from './find-grade-item.ts';
 
-/** Returns the flags that affect scores, in the form that the ledger stores. */
+/** Returns the flags that the ledger saves for each grade item, in their stored form. */
 export function describeFlags(flags: Flags<'class'>, { due, penalty: late }: LatePolicy): Cells {
   const [{ salt, column, seeds }, base] = [flags, flags.base !== 'mine' && flags.base];
   const all = Object.entries({ salt, column, seeds, base, due: due && formatMoment(due), late });

@@ -41,7 +41,10 @@ function assertGitIsIdle(repository: Repository): void {
     throw updateError("Another git process is running. If it isn't, delete .git/index.lock.");
 }
 
-/** Lists the branches to try: the student's upstream branch on this remote, then the default. */
+/**
+ * Lists the branches to try: the student's upstream branch on this remote, the remote's default
+ * branch, and `main`.
+ */
 function listBranchesToTry(repository: Repository, source: string): string[] {
   const branch = repository.tryRun(['symbolic-ref', '--short', 'HEAD']);
   const isTracked = repository.tryRun(['config', `branch.${branch}.remote`]) === source;

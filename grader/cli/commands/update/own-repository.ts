@@ -2,7 +2,11 @@
 import { isProgramFile, badSourceError } from './course-update.ts';
 import type { FetchedCourse } from './fetch-course.ts';
 
-/** Whether the student has pushed to the remote, or has changed `file` in one of its commits. */
+/**
+ * Guesses whether the remote's changes to `file` are the student's own. We assume so if `file` is
+ * lab code from `origin`, if the student has pushed to the remote, or if they are the author of an
+ * incoming commit that changes `file`.
+ */
 function hasStudentCommits({ repository, source, commit }: FetchedCourse, file: string): boolean {
   const list = (...args: string[]): string[] =>
     repository.tryRun(args)?.split('\n').filter(Boolean) ?? [];
