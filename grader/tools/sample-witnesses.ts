@@ -45,7 +45,8 @@ async function addRun(
 
 /**
  * Samples runs of each piece (one program in one scenario). Stops once the sample shows that
- * grading is sufficiently unlikely to miss a coverage condition.
+ * grading is sufficiently unlikely to miss a coverage condition. It also stops after `MAX_RUNS`
+ * runs, when a run fails, or when time is up.
  * @returns a message for each piece that failed
  */
 export async function sampleWitnesses(

@@ -38,7 +38,7 @@ async function createTarFile(name: string, size: number): Promise<Buffer> {
   return Buffer.from(tar.subarray(0, -1024));
 }
 
-/** Creates a tar.gz with a program and `count` copies of a file of `size` bytes. */
+/** Creates a tar.gz with a program and at least `count` copies of a file of `size` bytes. */
 async function createTar(count: number, size: number): Promise<Buffer> {
   const [program, file] = [await createTarFile('client.ts', 1), await createTarFile('a/b', size)];
   const perMember = Math.min(count, Math.ceil(1e6 / file.length));

@@ -78,7 +78,8 @@ export function corruptHistory(draw: Draw, history: readonly StoreOperation[]): 
   }
   if (one.succeeded !== undefined) return history.with(at, { ...one, succeeded: !one.succeeded });
   if (one.answer === undefined) return [...history];
-  // Return a value that another operation read or wrote, which may be stale or from the future.
+  // Return a value that another operation read or wrote, which may be stale or from the future. If
+  // that operation is a get, we may instead make up a value that was never written.
   const other = history[pick()] as StoreOperation;
   const { operation } = other;
   const answer =

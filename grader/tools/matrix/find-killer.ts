@@ -1,4 +1,4 @@
-/** Tests a mutant on the runs that reach its mutation, until it violates a rule. */
+/** Tests a mutant on the runs that reach its mutation, until one of them kills it. */
 import type { RunTask } from '../../engine/host/protocol.ts';
 import type { ProcessPool } from '../../engine/host/process-pool.ts';
 import { judgeScenario, type GradedScenario } from '../../engine/grading/score.ts';
@@ -69,8 +69,9 @@ function toKill(row: GradedScenario, { seed }: ProbedRun): Kill | undefined {
 }
 
 /**
- * Returns the first run in which the mutant violates a rule. If there is no such run, looks for a
- * scenario that fails for another reason, unless the caller already passed one as `known`.
+ * Finds the first run in which the mutant violates a rule or exceeds a time or memory limit. If
+ * there is no such run, looks for a scenario that fails for another reason, unless the caller
+ * already passed one as `known`.
  */
 export async function findKiller(
   trial: Trial,

@@ -121,8 +121,8 @@ export class WaitingGrader {
 
   /**
    * Runs the scenarios that are expected to catch a mutant. A scenario counts as an escape if it
-   * passes or can't be graded. Only a rule violation counts as a kill, so a mutant that loses
-   * points just by stalling isn't killed.
+   * passes or can't be graded. The mutant is killed only if it violates a rule or exceeds a time or
+   * memory limit in all of them. Losing points for a missed coverage condition isn't enough.
    */
   async runKillers({
     mutant,

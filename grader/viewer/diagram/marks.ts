@@ -33,7 +33,7 @@ export const MARK_LEGEND: readonly (readonly [Mark, string])[] = [
   [{ path: DISC, style: 'mark faded' }, 'faded events could not have affected the selected event'],
 ];
 
-/** Chooses an event's symbol. Symbols differ in shape as well as color, for color-blind readers. */
+/** Chooses an event's symbol. Most differ in shape as well as color, for color-blind readers. */
 export function chooseMark({ type }: TraceEvent): Mark {
   switch (type) {
     case 'start':

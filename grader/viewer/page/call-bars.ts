@@ -11,8 +11,8 @@ function place(element: HTMLElement, line: number, from: number, to = from + 1):
 
 /**
  * Draws calls as horizontal bars. Only the order of invocations and returns matters, so each gets
- * one grid column, sized to fit the labels. The first column holds the node names, and calls that
- * never returned extend into the last.
+ * one grid column, sized to fit the labels. The first column holds the node names, and calls whose
+ * return the proof doesn't cite extend into the last.
  */
 export function createCallBars(
   { moments }: RunModel,

@@ -91,8 +91,9 @@ class PlayedTerm {
   /** Each student's expected score for their chosen elective, if any. */
   readonly #choices = new Map<number, string>();
   /**
-   * The deadline extensions. Each ends on the 14th of `month`: 14 February is before both
-   * deadlines, and 14 March is after both.
+   * The lines of the decisions file. A line without `month` awards a bonus point. The others are
+   * extensions until the 14th of `month`: 14 February is before both deadlines, and 14 March is
+   * after both.
    */
   readonly #lines: { who: number; part: Part; month?: number }[] = [];
 
@@ -256,6 +257,6 @@ test.each([false, true])(
     );
     await fc.assert(check, { seed: 47 + Number(hasColumn), numRuns: 4, endOnFailure: true });
   },
-  // The test runs the command 60 times, which is slow on a busy machine.
+  // The test runs the command about 60 times, which is slow on a busy machine.
   600_000,
 );

@@ -18,7 +18,7 @@ const scenario = (id: string, part: string, more: Partial<Scenario>): Scenario =
   ...more,
 });
 
-/** A report with every kind of result, and strings that each format must escape. */
+/** A report with passing, failing and broken scenarios, and strings that formats must escape. */
 export const sampleReport: GradeReport = {
   version: 1,
   course: '1.2.3',

@@ -6,7 +6,7 @@ const oops = (): never => {
   throw new TypeError('oops');
 };
 
-/** Each place where a program can throw, and the location that should be reported. */
+/** Ways in which a program can throw, each with the location that should be reported. */
 const wrongs: readonly (readonly [
   string,
   string,

@@ -231,7 +231,7 @@ const MESSAGES: readonly ContractCase[] = [
         },
       }),
       n2(env) {
-        // Answers the first request after the second.
+        // Holds back the reply to the first request until the second one arrives.
         let answerFirst = (): void => {};
         env.rpc.handle('ask', (what) => {
           if (what !== 'first') {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { said, startAll, type ContractCase } from './contract-world.ts';
 
-/** A case for each place where a program may throw. */
+/** Creates a case in which a program throws in the given place. */
 function throwingCase(where: 'receiver' | 'handler' | 'task'): ContractCase {
   return {
     title: `a ${where} that throws ends its node, and is named`,

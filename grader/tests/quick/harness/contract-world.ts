@@ -8,7 +8,7 @@ export type ContractWorld = {
   start(node: NodeId): Promise<void>;
   crash(node: NodeId): Promise<void>;
   invoke(node: NodeId, method: string, ...args: Plain[]): Promise<Plain>;
-  /** Waits for the condition, without a timeout. */
+  /** Waits for the condition. Only the simulated world gives up, after 60 virtual seconds. */
   until(condition: () => boolean): Promise<void>;
 };
 

@@ -1,4 +1,6 @@
-/** One end-to-end grading test per lab. `npm test programs` grades all programs. */
+/**
+ * Grades each lab's solution and one mutant end to end. `npm test programs` grades all programs.
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** Times typical grading runs, each relative to an uncached run of the reference solution. */
+/** Times typical grading runs, most of them relative to an uncached run of the solution. */
 import { findLab } from '../../../labs/run-scenario.ts';
 import { CourseCopy } from './course-copy.ts';
 
