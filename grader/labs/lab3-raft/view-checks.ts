@@ -1,4 +1,6 @@
-/** The rules checked at each kind of event. Rules that only watch a deadline aren't listed. */
+/**
+ * The main rules that apply to each kind of event. Rules that only watch a deadline aren't listed.
+ */
 export const CHECKS = {
   RequestVote: [
     'wire-format',

@@ -10,8 +10,8 @@ import {
 type Cause = 'trimming' | 'installing';
 
 /**
- * Waits for a server to take or receive a snapshot, then crashes it during or just after its next
- * save.
+ * Crashes a server during or just after its next save. If `cause` is 'installing', first waits for
+ * the server to receive a snapshot.
  */
 function crashAtSave(story: RaftStory, node: NodeId, cause: Cause): { disarm(): void } {
   const at = story.dice.pick(['save', 'durable'] as const);

@@ -35,8 +35,8 @@ export default defineScenario({
     const cut = nemesis.isolate(behind);
     const last = await reachAgreement(story, 2);
     story.note(`${leader} crashes. ${behind} lacks its last entry, and requests pre-votes first.`);
-    // Skew a clock so that `behind` always times out first. If its pre-vote requests wrongly reset
-    // the election timer on `other`, then `other` never starts an election.
+    // Skew a clock so that `behind` times out first. If its pre-vote requests wrongly reset the
+    // election timer on `other`, then `other` never starts an election.
     const clock = dice.chance(0.5) ? { node: other, rate: 0.3 } : { node: behind, rate: 4 };
     const skew = nemesis.beginFault({ kind: 'skew', ...clock });
     story.crash(leader);

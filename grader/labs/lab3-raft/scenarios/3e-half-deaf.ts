@@ -8,7 +8,7 @@ export default defineScenario({
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',
   extraRules: ['pre-vote-first', 'refuses-while-led', 'pre-vote-changes-nothing', 'few-messages'],
-  // Five times the normal heartbeat traffic. Catches a server that retries pre-votes with no delay.
+  // Far above the normal heartbeat traffic. Catches a server that retries pre-votes with no delay.
   options: { messages: 2500 },
   witnesses: {
     deaf: 'a leader stayed leader after a follower had received nothing for over a second',

@@ -1,4 +1,7 @@
-/** Before step A3: a server adopts newer terms from requests, but ignores the terms in replies. */
+/**
+ * Before step A3: a server adopts newer terms from requests, but ignores the terms in replies and
+ * accepts leaders from older terms.
+ */
 import type { NodeId } from '#harness';
 import type { RequestVoteArgs, Term } from '../../../../labs/lab3-raft/types.ts';
 import { VotesInMemory } from './a4-votes-in-memory.ts';

@@ -27,7 +27,7 @@ export function hasCommandOnDisk(story: RaftStory, id: NodeId, command: string):
 
 /**
  * Proposes a new command to `holders[0]`, and returns it. Messages that match `lost` are dropped
- * until every server in `holders` has saved the command.
+ * until every server in `holders` has saved the command, or for up to 500 ms after the proposal.
  */
 export async function proposeOnlyTo(
   story: RaftStory,

@@ -1,6 +1,7 @@
 /**
- * Selects the saved state that a failure report shows: the term and vote for election rules, and
- * the log and snapshot for the others.
+ * Selects the saved state that a failure report shows: the term and vote for most election rules,
+ * and otherwise the log and snapshot. Selects nothing for rules that saved state can't explain,
+ * such as most timing rules.
  */
 import type { Cells } from '#harness';
 import { isNamedIn, type FindStates } from '../../../kit/state-changes.ts';

@@ -85,8 +85,8 @@ function describeAnswer(name: string, value: Plain): string {
 const MAX_SHOWN_ENTRIES = 4;
 
 /**
- * Formats a log as `x1/t1 x2/t1 x3/t2`. In `(5) …6 x7/t3`, the snapshot covers the log up to index
- * 5, and the entries up to index 6 are omitted.
+ * Formats a log as `x1/t1 x2/t1 x3/t2`. In `(5) …6 x7/t3 x8/t3 x9/t3 x10/t3`, the snapshot covers
+ * the log up to index 5, and the entries up to index 6 are omitted.
  */
 function describeLog({ lastIncludedIndex, entries }: LogCell): string {
   const shown = entries

@@ -3,10 +3,10 @@ import type { FaultKind, Millis, NodeId } from '#harness';
 import { drawDuration } from '../../../kit/wide/index.ts';
 import type { RaftStory } from './raft-story.ts';
 
-/** Longer than the 7 s after which `env.rpc.call` gives up, even on a slow clock. */
+/** Longer than the default RPC timeout of 7 s, even on a clock that runs 6% slow. */
 const OVER_RPC_TIMEOUT: Millis = 7500;
 
-/** Pauses all servers until every pending RPC times out. This is very cheap to simulate. */
+/** Pauses all servers for longer than the RPC timeout. This is very cheap to simulate. */
 export async function outlastTimeouts(story: RaftStory): Promise<void> {
   const lasting = drawDuration(story.dice, OVER_RPC_TIMEOUT, 180_000);
   story.note(`All servers are paused for ${Math.round(lasting / 1000)} s.`);

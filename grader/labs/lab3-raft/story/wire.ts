@@ -1,4 +1,7 @@
-/** Parsers and filters for Raft messages. */
+/**
+ * Parsers and filters for Raft messages. Except in `parsePreVote`, that means RequestVote,
+ * AppendEntries and InstallSnapshot, and not part E's messages.
+ */
 import type { DatagramFilter, Plain, RpcMessage } from '#harness';
 import { matchMessages, type MessageFilter } from '../../../kit/match-messages.ts';
 import type { ArgumentsOf, Method, ReplyBody, ReplyOf, RequestBody } from '../rules/wire/wire.ts';

@@ -92,8 +92,8 @@ async function readKeys(
 }
 
 /**
- * Completes a call from each client. Prefers clerks whose last call failed, to check that they have
- * recovered.
+ * Completes a call from each client that has a clerk. Prefers clerks whose last call failed, to
+ * check that they have recovered.
  */
 async function callClerks(story: KvStory, { newKey, hasSessions }: StoreCheck): Promise<void> {
   for (const [i, client] of story.clientIds.entries()) {
@@ -109,7 +109,10 @@ async function callClerks(story: KvStory, { newKey, hasSessions }: StoreCheck): 
   }
 }
 
-/** Waits until the running servers have applied everything that any of them has applied so far. */
+/**
+ * Waits until the running servers have applied everything that any of them has applied so far.
+ * Returns false on timeout.
+ */
 export function waitForCatchUp(story: KvStory, servers: readonly NodeId[]): Promise<boolean> {
   const index = Math.max(...servers.map((id) => story.lastApplied(id)));
   const isCurrent = (id: NodeId): boolean => !story.isUp(id) || story.lastApplied(id) >= index;
@@ -117,7 +120,8 @@ export function waitForCatchUp(story: KvStory, servers: readonly NodeId[]): Prom
 }
 
 /**
- * Reads every key, writes a new one, has every client complete a call, and compares the replicas.
+ * Reads every key, writes a new one, calls the clerks if the step requires them, and compares the
+ * replicas.
  */
 export async function checkStore(story: KvStory, check: StoreCheck): Promise<void> {
   const { keys, newKey, listServers, hasClerks } = check;

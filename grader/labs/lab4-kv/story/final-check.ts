@@ -26,7 +26,7 @@ async function checkBareMajority(story: KvStory): Promise<void> {
 /** Runs the final check of a Lab 4 scenario. Tests only the features that its step requires. */
 export async function runFinalCheck(story: KvStory, scenario: Scenario): Promise<void> {
   if (story.serverIds.length === 0) return;
-  const [step] = scenario.steps; // The later steps only add rules.
+  const [step] = scenario.steps; // Any further steps in this list only add rules.
   const listServers = (): readonly NodeId[] => sortLeaderFirst(story, story.serversUp());
   if (endsWithBareMajority(story, scenario)) await checkBareMajority(story);
   await endFaults(story);

@@ -130,8 +130,8 @@ export async function varyRecovery(story: KvStory, group: ReplicaGroup): Promise
 
 /**
  * Tries to change the leader, so that the final check reads a different server's state. The
- * candidate is the server that just recovered or, on some other seeds, a former leader. It isn't
- * guaranteed to win the election.
+ * candidate is the group's first server after a recovery or, on some other seeds, a former leader.
+ * It isn't guaranteed to win the election.
  */
 export async function varyLeader(
   story: KvStory,

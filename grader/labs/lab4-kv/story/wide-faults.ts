@@ -24,7 +24,9 @@ const isSnapshotSave = (event: MomentEvent): boolean =>
 const isStoreEvent = (event: MomentEvent): boolean =>
   'message' in event ? isKvMessage(event.message) : isSnapshotSave(event);
 
-/** Injects faults into servers and clients right after each kind of store message or snapshot. */
+/**
+ * Injects faults into servers and clients right after some of the store's messages and snapshots.
+ */
 export function strikeStore(story: KvStory, run: RunFollower, clients: readonly NodeId[]): void {
   const limits = { where: isStoreEvent, max: 5 };
   strikeAfterEachKind(run, { ...limits, victims: story.serverIds, lasting: [5, 700] });
@@ -76,8 +78,9 @@ export async function standStill(story: KvStory, nodes: readonly NodeId[]): Prom
 const MAX_ROUNDS = 400;
 
 /**
- * Repeats `write` until `enough` of the servers (all by default) have saved a snapshot. A server's
- * snapshot must cover every entry that it had applied when this function was called.
+ * Repeats `write` until `enough` of the servers (all by default) have saved a snapshot. The
+ * snapshot must extend past the highest index that any of them had applied when this function was
+ * called. Gives up after `MAX_ROUNDS` rounds.
  */
 export async function writeUntilSnapshot(
   story: KvStory,
@@ -90,7 +93,10 @@ export async function writeUntilSnapshot(
   for (let i = 0; i < MAX_ROUNDS && servers.filter(isSaved).length < enough; i++) await write();
 }
 
-/** Peeks at a server's data whenever it saves or restores a snapshot, for the rules to check. */
+/**
+ * Peeks at a server's data for the rules to check: every used key when it restores a snapshot, and
+ * the two newest keys when it saves one.
+ */
 export function watchCopies(story: KvStory): void {
   const peek = (node: NodeId, keys: readonly string[]): void =>
     void story

@@ -16,7 +16,7 @@ const MAX_VALUE_LENGTH = 256;
 
 const isAscii = (text: string): boolean => /^[\t\n -~]*$/.test(text);
 
-/** Whether types.ts allows a string as a key. */
+/** Whether types.ts allows a string as a key. Doesn't check the maximum length. */
 export const isKey = (text: string): boolean =>
   text !== '' && text !== '__proto__' && isAscii(text);
 

@@ -11,7 +11,7 @@ import type { RuleContext } from '../rule-texts.ts';
 const RULES = ['follows-commit'] as const;
 /**
  * How long a follower may take to apply a committed entry, counting only the time when it can run.
- * `makes-progress` has the same limit.
+ * `makes-progress` has the same limit. The check runs once, after twice this time.
  */
 const MAX_DELAY: Millis = 1500;
 

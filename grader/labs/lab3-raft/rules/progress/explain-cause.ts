@@ -20,8 +20,8 @@ export function describeTermSource({ source }: ReceivedTerm): string {
 }
 
 /**
- * Describes the server's role before its newest term, such as 'led term 3'. Returns undefined if it
- * was a follower.
+ * Describes the server's last term as leader or candidate, such as 'led term 3'. Returns undefined
+ * if there is no such term since its restart, or if it hasn't received a newer one.
  */
 function describeFormerRole(server: ServerState): string | undefined {
   const latest = server.receivedTerms.at(-1);
@@ -79,8 +79,8 @@ export function describePendingCopy(
 }
 
 /**
- * Describes what a server was doing when it removed entries without a conflict. Begins with a
- * space.
+ * Suggests why a server removed log entries that no request conflicted with. Returns text to append
+ * to the report, with a leading space, or '' if it finds no likely cause.
  */
 export function describeLossCause(
   server: ServerState,

@@ -1,4 +1,4 @@
-/** Rules about how followers and leaders append to the log. */
+/** Rules about how followers and leaders append to the log, and about efficiency. */
 import type { Rule } from '../../../../kit/monitor.ts';
 
 const NOTE = '12-raft-log';

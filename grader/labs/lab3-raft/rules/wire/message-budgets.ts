@@ -2,7 +2,7 @@
  * Implements few-messages and few-bytes. A scenario sets the limits with these options:
  * - `messages`, `bytes`: the number and total size of all servers' requests.
  * - `unanswered`: rapid retries to a server that isn't replying, in addition to heartbeats.
- * - `twins`: heartbeats that closely follow an identical one.
+ * - `twins`: AppendEntries requests that closely follow an identical one.
  */
 import type { Millis, NodeId } from '#harness';
 import type { Evidence, MonitorContext } from '../../../../kit/monitor.ts';

@@ -53,7 +53,7 @@ class EagerLeadership extends MembershipLeadership {
   }
 }
 
-/** As eager as the contract allows: uses short election timeouts, and resends vote requests. */
+/** An eager server that uses election timeouts of 250 to 400 ms, and resends vote requests. */
 class ChattiestServer extends MembershipServer {
   protected override resetElectionTimer(): void {
     this.electionDeadline = this.env.now() + ELECTION_TIMEOUT_MIN + 150 * this.env.random();

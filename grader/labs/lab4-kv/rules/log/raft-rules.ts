@@ -17,7 +17,10 @@ import {
 } from '../../../../kit/monitor.ts';
 import { isKvMessage, isRaftMessage } from '../../story/wire.ts';
 
-/** The Lab 3 rules to skip: format checks, and rules that rely on Lab 3's scenario setup. */
+/**
+ * The Lab 3 rules to skip: two that Lab 4 also defines, and two that rely on Lab 3's scenario
+ * setup.
+ */
 const NOT_WATCHED: ReadonlySet<string> = new Set([
   'wire-format',
   'no-throw',

@@ -158,8 +158,8 @@ class RecoveryRules implements Monitor {
   }
 
   /**
-   * Requires a call to return within `limit` after one of its client's sessions has expired.
-   * `calls-succeed` doesn't check such clients.
+   * Requires a call to return within `limit` of its start or of the last fault, whichever is later.
+   * This covers clients that have received `session-expired`, which `calls-succeed` doesn't check.
    */
   #expectReturn(call: Attempt, expiry: EventOf<'deliver'>, limit: Millis): void {
     const { invoked, operation } = call;

@@ -5,7 +5,7 @@ import { startWithReadIndexServer } from '../../mutants/shared/start-with.ts';
 
 type PassedOn = { readonly isPassedOn?: boolean };
 
-/** A follower forwards reads to the leader and relays the reply. */
+/** A follower forwards a read to the other servers in turn, and relays the first `ok` reply. */
 class Variant extends ReadIndexServer {
   protected override async onClientRequest(
     request: ClientRequestArgs & PassedOn,
