@@ -41,8 +41,9 @@ export async function addPrintsBeforeKill(
 
 /**
  * Reruns a seed to recover the events that were lost when its worker process was killed. To save
- * time, the rerun stops just before the hanging event, or after the first 5% of a slow run. A
- * second rerun collects the debug output, including anything that the hanging event printed.
+ * time, the rerun stops just before the hanging event, or after the first 5% of a slow run. Unless
+ * the run was just slow, a second rerun collects the debug output, including anything that the
+ * hanging event printed.
  */
 export async function addEventsBeforeKill(
   row: GradedScenario,

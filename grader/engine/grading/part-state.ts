@@ -11,7 +11,8 @@ const lacksFirstStep = ({ part, rows }: PartScore): boolean =>
 /**
  * Whether a part fails just because it isn't implemented yet. We assume so if none of its scenarios
  * pass, and the part is an optional challenge, follows an incomplete part, or has a `todo` in its
- * first step. Always false for independent parts, which can be done in any order.
+ * first step. Always false for the first graded part, and for independent parts, which can be done
+ * in any order.
  */
 export function isUnimplementedPart(score: PartScore, parts: readonly PartScore[]): boolean {
   if (score.part.independent) return false;

@@ -11,7 +11,7 @@ const lacksTrace = ({ verdict, failure }: GradedScenario): boolean =>
     : verdict === 'hung' && !failure?.eventsBeforeKill;
 
 /**
- * Makes sure that the failure shown in the report has a trace, rerunning its seed if necessary. The
+ * Reruns the first shown failure that lacks a trace, unless its run is too long to repeat. The
  * trace is missing if the worker process was killed. Grading also skips tracing endless or very
  * long runs, because one such trace takes as long as several scenarios.
  */

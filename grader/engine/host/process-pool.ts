@@ -82,7 +82,7 @@ class ProcessSource implements HostSource {
     }
   }
 
-  /** Bundles again for the next host, in case the bundle was deleted. */
+  /** Forgets the bundle, so that the next host rebuilds it if it was deleted. */
   onFailedStart(): void {
     this.#program = undefined;
   }

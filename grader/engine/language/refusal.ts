@@ -1,4 +1,4 @@
-/** The last sentence of every error about a JavaScript feature that the simulator lacks. */
+/** The last sentence of errors about JavaScript features that the simulator lacks. */
 export const SEE_LANGUAGE_PAGE = 'See docs/language.md.';
 
 export function throwUnavailable(name: string, advice: string): never {

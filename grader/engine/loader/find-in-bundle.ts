@@ -9,7 +9,10 @@ export type BundleMatch = {
   readonly place: SourceLocation | undefined;
 };
 
-/** Finds all matches of `pattern` in a bundle (which has no comments), with source positions. */
+/**
+ * Finds all matches of `pattern` in a bundle, with source positions. The bundler removes most
+ * comments, but keeps some, such as those above class members. These can match too.
+ */
 export const findInBundle = (
   code: string,
   pattern: RegExp,

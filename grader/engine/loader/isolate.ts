@@ -141,7 +141,7 @@ export function isolatedProgram(code: string, hooks: HostHooks = {}): NodeProgra
       throw new TypeError('index.ts does not export a function named start');
     const isolatedStart = (env: never, world: never): unknown =>
       start(hardenFresh(env), ses.harden(world));
-    // From Lab 4 on, the program's pure functions are properties of `start`.
+    // Keep the properties of `start`, through which Labs 3 to 5 expose other functions.
     return { start: Object.assign(isolatedStart, start) };
   };
 }

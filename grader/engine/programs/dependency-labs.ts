@@ -15,7 +15,7 @@ import type { Lab, Part } from '../../kit/manifest.ts';
 
 /**
  * The `--base` option, which selects the code to use for a lab's dependencies: the reference
- * solution, the student's own labs, or a program's path relative to the course folder.
+ * solution, the student's own labs, or a program's path relative to the workspace.
  */
 export const BaseSchema = z.union([
   z.literal(['solution', 'mine']),

@@ -1,6 +1,7 @@
 /**
  * Generates a puzzle: the reference solution with one bug for students to find. The bug comes from
- * a mutant (a module that overrides one method), and is inlined so that nothing gives it away.
+ * a mutant (a module that overrides one method or function), and is inlined so that nothing gives
+ * it away.
  */
 import { readBuggyFunction, createReplacementEdit } from './buggy-function.ts';
 

@@ -21,7 +21,7 @@ export const findPartsToPass = (lab: Lab, passed: readonly Part[], part: Part): 
   findPartsUpTo(lab, part).filter((other) => !passed.includes(other));
 
 export function chooseVisibility(lab: Lab, part: Part, file: string): Visibility {
-  // The puzzles of an independent part contain no files from other parts.
+  // There is nothing to hide: an independent part's puzzles omit the other parts' solutions.
   if (part.independent) return 'whole';
   const shownParts = findPartsUpTo(lab, part);
   const partsEditingFile = lab.parts.filter(({ files }) => files.includes(file));

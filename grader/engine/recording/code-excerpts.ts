@@ -14,7 +14,7 @@ export type CodeExcerpt = {
   readonly relation: Relation;
   /** Whether an earlier excerpt has all of these lines, possibly with other values. */
   readonly isRepeated?: boolean;
-  /** The action that makes this code relevant, such as "replied" or "modified this.log". */
+  /** The action that makes this code relevant, such as "replied" or "wrote to this.log". */
   readonly action: string | undefined;
   /** If the code threw: its stack frames, innermost first. */
   readonly frames: readonly FunctionRun[];

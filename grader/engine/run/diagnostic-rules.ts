@@ -19,7 +19,7 @@ const passesWithFullCoverage = (
 ): boolean =>
   verdict === 'pass' && Object.keys(conditions).every((name) => metConditions.includes(name));
 
-/** A step counts as implemented if one of its scripted (`story`) scenarios passes. */
+/** A step counts as implemented if one of its first three scripted (`story`) scenarios passes. */
 async function isImplemented(
   step: string,
   setup: Setup,

@@ -133,7 +133,7 @@ export const removeNotes = (script: Script): Script => ({
   steps: script.steps.filter(({ action }) => action.do !== 'note'),
 });
 
-/** Lists all removable pieces except the application's calls. */
+/** Lists all removable pieces except the application's calls and the recorded latencies. */
 export const listScriptFaults = (script: Script): readonly ScriptPiece[] => {
   const { faults, datagramFaults } = splitIntoPieces(script);
   return [...faults, ...datagramFaults];

@@ -10,7 +10,7 @@ import type { ShrinkTrials } from './shrink-trials.ts';
 
 /**
  * Each test doubles the run's duration, but extends it by at least this much, which is longer than
- * any rule's deadline.
+ * most rules' deadlines. Lab 2's deadline for a job can be longer.
  */
 const MIN_EXTENSION: Millis = 30_000;
 /** A run that needs more events than this is inconclusive. */

@@ -20,7 +20,10 @@ const MAX_EVENTS = 100_000;
 const areEqual = (values: readonly unknown[]): boolean =>
   new Set(values.map((value) => JSON.stringify(value))).size <= 1;
 
-/** Starts a fresh host for each sequence of runs, one at a time. Call `end` to stop it. */
+/**
+ * Runs scenarios in different orders and compares the outcomes. Each order gets a fresh host
+ * (worker process), and only one host runs at a time. Call `end` when you are done.
+ */
 export class StateDetector {
   readonly #ids: readonly string[];
   readonly #createWorker: () => HostPool;

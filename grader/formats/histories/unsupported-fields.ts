@@ -6,7 +6,10 @@ const KEY_SPACE = /^(table|bucket|namespace|ns|db|database|collection)$/i;
 export const OTHER_OUTCOME =
   /^(ok\??|type|status|err.*|succe.*|fail.*|outcome|timed?[-_]?out\??)$/i;
 
-/** Metadata fields, such as who ran an operation, where and when. These are never keys. */
+/**
+ * Metadata fields, such as who ran an operation, where and when. These count as keys only if their
+ * names match `OTHER_KEY` too.
+ */
 const METADATA = new RegExp(
   'time|index|node|host|server|replica|leader|client|process|thread|worker|session|seq|' +
     'request|msg|trace|comment|note|latency|duration|elapsed|^(op[-_]?id|ts|term|line)$',
