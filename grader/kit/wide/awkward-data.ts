@@ -36,7 +36,10 @@ type TextLimits = {
 const fits = (text: string, { maxLength = Infinity, isAllowed }: TextLimits): boolean =>
   text.length <= maxLength && (isAllowed?.(text) ?? true);
 
-/** Picks `count` distinct keys, two or three per family, padded with ordinary keys if needed. */
+/**
+ * Picks `count` distinct keys, two or three per family. If that isn't enough, adds the families'
+ * remaining keys, and then ordinary ones.
+ */
 export function drawKeys(dice: Dice, count: number, limits: TextLimits = {}): string[] {
   const { maxLength } = limits;
   const longest = maxLength ? [['x', 'y'].map((end) => end.padStart(maxLength, 'k'))] : [];
@@ -48,7 +51,7 @@ export function drawKeys(dice: Dice, count: number, limits: TextLimits = {}): st
   return [...new Set([...similar, ...dice.shuffled(families.flat()), ...ordinary])].slice(0, count);
 }
 
-/** Picks an edge-case string. A quarter of the results are empty, if that is allowed. */
+/** Picks an edge-case string. About a quarter of the results are empty, if that is allowed. */
 export function drawText(dice: Dice, limits: TextLimits = {}): string {
   if (dice.chance(0.25) && fits('', limits)) return '';
   const longest = 'v'.repeat(limits.maxLength ?? 0);

@@ -16,7 +16,7 @@ export function limitToGroup({ nemesis }: Story, members: readonly NodeId[]): Gr
   return group;
 }
 
-/** How long an idle group stays connected before a new group is picked. */
+/** The longest time that an idle group stays connected before a new group is picked. */
 const MAX_IDLE_TIME: Millis = 150;
 
 /**

@@ -47,7 +47,10 @@ export type SavedBooks = {
 export class BankLedger {
   readonly node: NodeId;
   books: Books | undefined;
-  /** Indexed by receipt - 1. An entry that never appeared in a saved `lastPage` leaves a gap. */
+  /**
+   * The entry with receipt n is at index n - 1. We see only the entries in `lastPage`, so a save
+   * that adds more than a page of entries leaves the older ones undefined.
+   */
   readonly entries: (LedgerEntry | undefined)[] = [];
   readonly byMemo = new Map<string, LedgerEntry[]>();
   readonly steps = new Map<string, ExecutedStep[]>();

@@ -29,7 +29,7 @@ const table = [
       'guarantees that?',
   },
   {
-    // Reported first, because an accepted forgery also violates other rules.
+    // Listed early, because an accepted forgery also violates some of the rules below.
     id: 'ignores-forgeries',
     sentence: "A forged message neither ends a call nor adds an entry to a server's ledger.",
     from: 'E1',

@@ -104,8 +104,9 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
   }
 
   /**
-   * After a restart, expects the client to resend every intent that never got a reply. Intents that
-   * did get one are exempt, since the client may have saved their outcomes.
+   * After a restart, expects the client to resend the intents that it has accepted and that haven't
+   * been forgotten. Intents that got a reply are exempt, since the client may have saved their
+   * outcomes.
    */
   expectAfterStart({ intents }: NodeState): void {
     for (const call of intents.values()) {

@@ -63,7 +63,10 @@ const isUp = ({ world }: BankStory, id: NodeId): boolean => Boolean(world.nodes.
 const takeSample = <T>(items: readonly T[], max: number): T[] =>
   items.filter((_, i) => i < max - 1 || i === items.length - 1);
 
-/** Pairs each client with each bank whose messages it can authenticate. */
+/**
+ * Pairs the clients on each running node (up to `MAX_CLIENTS`, plus the durable client) with each
+ * running bank on another node whose messages they can authenticate.
+ */
 function listRoutes(story: BankStory): Route[] {
   const { inventory } = story;
   const banks = inventory.listNodes(({ server }) => server);

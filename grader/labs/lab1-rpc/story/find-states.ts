@@ -1,6 +1,7 @@
 /**
- * Chooses which saved state to show in a failure report: either the ledger, or the records for the
- * call or client involved.
+ * Chooses the saved state whose last change a failure report shows. For `BOOKS_RULES`, that is the
+ * ledger. For other rules, it's the records of the call that the violation names, if any, and of
+ * that call's client.
  */
 import type { Plain } from '#harness';
 import {

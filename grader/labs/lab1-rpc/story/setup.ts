@@ -4,7 +4,7 @@ import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
 import { ANSWER_DEADLINE } from '../rules/deadlines.ts';
 import type { BankStory } from './bank-story.ts';
 
-/** A run's nth message is copied with probability COPY_RATE / (n + COPY_RATE). */
+/** The nth eligible message (from 0) is copied with probability COPY_RATE / (n + COPY_RATE). */
 const COPY_RATE = 4;
 
 /** Chooses the faults to inject during the final check, after its first calls have succeeded. */

@@ -64,8 +64,8 @@ type CallFaults = {
 };
 
 /**
- * Injects faults until the calm period begins. Crashes, pauses or disconnects nodes right after
- * each kind of event, drops some calls' messages, and delivers late duplicates.
+ * Injects faults until the calm period begins. Crashes, pauses or disconnects nodes right after a
+ * few randomly chosen messages and saves, drops some calls' messages, and delivers late duplicates.
  */
 export function harassCalls(story: BankStory, busy: Millis, victims: Victims): CallFaults {
   const { crashing, surviving = [] } = victims;

@@ -78,8 +78,8 @@ export default defineScenario({
     const [from, until] = [story.now(), story.now() + busy];
     const coordinator = { victims: [COORDINATOR], from, until, gap, down: [10, 400] } as const;
     const victims = story.workers.slice(1);
-    // Delay the worker crashes, so that the first half of the run tests whether a restarted
-    // coordinator reuses existing map output.
+    // Start the workers' crash storm halfway through, so that the first half of the run tests
+    // whether a restarted coordinator reuses existing map output.
     const workers = { victims, from: from + busy / 2, until, gap: [400, 1500] } as const;
     for (const [name, storm] of Object.entries({ coordinator, workers }))
       nemesis.schedulePlan(

@@ -1,4 +1,7 @@
-/** Picks the state to show in a failure report: the blamed node's latest messages about a task. */
+/**
+ * Picks the state to show in a failure report: the messages that the blamed node received about the
+ * task that it heard of last.
+ */
 import { canonical, describeMessage, type Plain } from '#harness';
 import type {
   FailedRun,

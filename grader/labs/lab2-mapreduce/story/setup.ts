@@ -5,7 +5,7 @@ import type { Story } from '../../../kit/story.ts';
 import { drawDuration, followRun } from '../../../kit/wide/index.ts';
 import { FILE_STORE } from './file-store.ts';
 
-/** A run's nth message is copied with probability COPY_RATE / (n + COPY_RATE). */
+/** The nth eligible message (from 0) is copied with probability COPY_RATE / (n + COPY_RATE). */
 const COPY_RATE = 6;
 
 /**

@@ -41,8 +41,8 @@ export function loseEachKindOfMessage(story: MapReduceStory, maps: number): Inte
 }
 
 /**
- * Injects crashes, pauses and partitions after each kind of message and save, slows down one
- * worker, and delivers late duplicates. Returns once the job has run for `busy` ms or is done.
+ * Injects crashes, pauses and partitions after a random sample of messages and saves, slows down
+ * one worker, and delivers late duplicates. Returns once the job has run for `busy` ms or is done.
  */
 export async function harassJob(
   story: MapReduceStory,

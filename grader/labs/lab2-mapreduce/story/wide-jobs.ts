@@ -1,4 +1,4 @@
-/** Generates jobs of all legal shapes, with edge-case keys, values and file names. */
+/** Generates jobs of many shapes and sizes, with edge-case keys, values and file names. */
 import type { Dice } from '#harness';
 import type { Story } from '../../../kit/story.ts';
 import {

@@ -46,7 +46,10 @@ class DurableClient extends DurableRpcClient {
   }
 }
 
-/** Delays requests and replies, runs calls serially, and discards results as late as allowed. */
+/**
+ * Delays requests and replies, runs calls serially, and discards a client's old results only once
+ * it has more than `MAX_SPAN` of them.
+ */
 class Server extends AtMostOnceServer {
   #queue: Promise<void> = Promise.resolve();
 

@@ -1,7 +1,7 @@
 /** Part A. Partitions and groups the intermediate pairs between `map` and `reduce`. */
 import type { Job, Key, Pair, Value } from '../../../../../labs/lab2-mapreduce/types.ts';
 
-/** A1. Groups the values by key, and sorts the keys with `<`. */
+/** A2. Groups the values by key, and sorts the keys with `<`. */
 export function groupByKey(
   pairs: readonly Pair[],
 ): readonly (readonly [key: Key, values: readonly Value[]])[] {
@@ -14,7 +14,7 @@ export function groupByKey(
   return [...groups].toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** A2. Splits a map task's output so that element i is the input for reduce task i. */
+/** A1. Splits a map task's output so that element i is the input for reduce task i. */
 export function partitionPairs(
   pairs: readonly Pair[],
   job: Pick<Job, 'reducers' | 'partition'>,

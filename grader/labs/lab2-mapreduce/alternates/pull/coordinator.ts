@@ -2,7 +2,7 @@ import type { Millis, NodeId } from '#harness';
 import { SILENCE, type Plan } from '../../../../../labs/lab2-mapreduce/types.ts';
 import type { PullEnv, Source, Task } from './protocol.ts';
 
-/** Once a task has been running this long, an idle worker starts a backup. */
+/** How long a task must run before the coordinator may give a backup copy to a second worker. */
 const BACKUP_AFTER: Millis = 500;
 
 /** The coordinator's record of a worker's latest incarnation. */

@@ -47,8 +47,8 @@ function compact(state: State, index: Index, data: RaftCells['snapshot']['data']
 
 /**
  * Prepends a save effect, so that changes are durable before other effects reveal them. With `lazy`
- * (proposals and heartbeats), the log isn't saved yet. It is saved when a reply arrives, because
- * the leader's copy may then be needed for a majority.
+ * (proposals and heartbeats), the log isn't saved yet. Any other event saves it: the `leisure`
+ * timer, for example, or a reply, after which the leader's copy may be needed for a majority.
  */
 function kept(before: State, { state, effects }: Step, lazy: boolean): Step {
   const cells: Partial<RaftCells> = {};

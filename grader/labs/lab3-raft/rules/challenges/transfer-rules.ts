@@ -10,7 +10,7 @@ import { ELECTION_TIMEOUT_MAX, ELECTION_TIMEOUT_MIN, HEARTBEAT_INTERVAL } from '
 const RULES = ['hands-over', 'pauses-during-transfer', 'leads-on-after-failed-transfer'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** A transfer must finish before a follower's election timeout could expire. */
+/** Without faults, a transfer must finish within the shortest recommended election timeout. */
 const MAX_TRANSFER_MS = ELECTION_TIMEOUT_MIN;
 /** The time after which a transfer has failed, including a margin for disk delays. */
 const TRANSFER_TIMEOUT = ELECTION_TIMEOUT_MAX + 50;
@@ -87,7 +87,10 @@ class TransferRules extends Rules<Context> implements Monitor {
       this.#onTransferCall(event);
   }
 
-  /** Restarts the transfer's time window after a pause, during which no timer could fire. */
+  /**
+   * A paused server can't time out its transfer, so restart the period in which another
+   * `transferLeadership` call counts as overlapping. The transfer's own deadlines don't move.
+   */
   #resumed({ node, at }: EventOf<'resume'>): void {
     const request = this.#lastRequests.get(node);
     if (request) request.at = at;
