@@ -28,13 +28,21 @@ export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}):
   const { late: delayRange = [5, 60_000], originals: delayOriginalChance = 0, max = 200 } = options;
   const { chance = (nth: number) => 3 / (nth + 3) } = options;
   const held = new Set<Intervention>();
-  let count = 0;
   const deliver = (copy: Intervention): void => {
     if (held.delete(copy)) copy.release();
   };
+  // `count` isn't a getter, because V8 would then retain the whole run until a full GC.
+  const copies = {
+    count: 0,
+    release: (limit = Infinity): void =>
+      random
+        .shuffled([...held])
+        .slice(0, limit)
+        .forEach(deliver),
+  };
   run.atEachKind({ ...options, chance, after: ['send'] }, ({ event }) => {
-    if (event.type !== 'send' || count >= max) return;
-    count++;
+    if (event.type !== 'send' || copies.count >= max) return;
+    copies.count++;
     // This callback runs before the network applies filters, so a filter added now still matches
     // the message that is being sent.
     const match = { from: event.node, to: event.to, number: event.number };
@@ -42,14 +50,5 @@ export function keepLateCopies(run: RunFollower, options: LateCopyOptions = {}):
     held.add(copy);
     void story.sleep(drawDuration(random, ...delayRange)).then(() => deliver(copy));
   });
-  return {
-    get count() {
-      return count;
-    },
-    release: (limit = Infinity) =>
-      random
-        .shuffled([...held])
-        .slice(0, limit)
-        .forEach(deliver),
-  };
+  return copies;
 }

@@ -21,7 +21,7 @@ export const kit: LabKit = {
   rules: lab7Rules,
   createStory(world, scenario, program) {
     const story = new ProjectStory(world, scenario.witnesses, program, scenario);
-    story.onStarted = () => varyLateCopies(story);
+    story.onStarted = varyLateCopies;
     return story;
   },
   runFinalCheck,

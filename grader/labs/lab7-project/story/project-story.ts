@@ -53,8 +53,11 @@ export class ProjectStory extends Story {
   deliverLateCopies: (() => void) | undefined;
   /** @internal Whether the final check follows the scenario. */
   readonly hasFinalCheck: boolean;
-  /** @internal Called when the servers have started, and their claims are known. */
-  onStarted: (() => void) | undefined;
+  /**
+   * @internal Called when the servers have started, and their claims are known. It receives the
+   * story, because assigning a closure would keep finished runs in memory (see `KernelHooks`).
+   */
+  onStarted: ((story: ProjectStory) => void) | undefined;
   readonly #scenario: Scenario | undefined;
   /** How many messages servers have sent while they had an open call. */
   #attempts = 0;
@@ -100,7 +103,7 @@ export class ProjectStory extends Story {
     this.servers = servers;
     this.workload = workload;
     await this.sleep(5);
-    this.onStarted?.();
+    this.onStarted?.(this);
     return servers as unknown as Cast;
   }
 
