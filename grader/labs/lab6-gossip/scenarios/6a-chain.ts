@@ -1,4 +1,25 @@
-import { defineScenario, setUpReplicas, untilConverged } from '#kit/lab6';
+import type { NodeId, Plain } from '#harness';
+import { defineScenario, setUpReplicas, untilConverged, type GossipStory } from '#kit/lab6';
+
+/** Makes many adds while `receiver` is cut off, then delivers its messages in reverse order. */
+async function addInReverse(story: GossipStory, writer: NodeId, receiver: NodeId): Promise<void> {
+  const messages: Plain[] = [];
+  const mute = story.nemesis.drop({ from: receiver });
+  const held = story.nemesis.hold({ to: receiver });
+  story.on('send', ({ to, message }) => to === receiver && messages.push(message));
+  for (let i = 1; i <= 40; i++) {
+    await story.add(writer, 'wishes', `w${i}`);
+    await story.sleep(150);
+  }
+  story.note(`The messages to ${receiver} now arrive in reverse order.`);
+  for (const next of messages.toReversed()) {
+    held.release({ where: (message) => message === next });
+    await story.sleep(1);
+  }
+  mute.lift();
+  held.lift();
+  held.release();
+}
 
 export default defineScenario({
   steps: ['A2'],
@@ -9,6 +30,7 @@ export default defineScenario({
   witnesses: { crossed: 'an add reached the other end of the chain' },
   async run(story) {
     const [a, b, c, d, e] = await setUpReplicas(story, { replicas: 5 });
+    if (story.vary('reversed adds', [false, false, true])) await addInReverse(story, d, e);
     story.partition([a], [c, d, e]);
     story.partition([b], [d, e]);
     story.partition([c], [e]);

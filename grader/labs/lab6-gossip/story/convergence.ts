@@ -2,15 +2,15 @@
 import type { NodeId } from '#harness';
 import { PATIENCE, type GossipStory, type ReadResult } from './gossip-story.ts';
 
-/** In a large store, reading every key everywhere would dominate the grading time. */
+/** With many replicas, reading every key everywhere would dominate the grading time. */
 const MAX_READS = 200;
 
 const normalize = (found: ReadResult): string =>
   JSON.stringify(typeof found === 'object' ? [...new Set(found)].toSorted() : found);
 
 /**
- * Reads every key on these replicas, and returns whether they agree. In a large store, each of the
- * older keys is read on only a few replicas.
+ * Reads every key on these replicas, and returns whether they agree. With more than five replicas
+ * and many keys, each of the older keys is read on only a few replicas.
  */
 export async function compareReplicas(
   story: GossipStory,
@@ -20,7 +20,7 @@ export async function compareReplicas(
   const sampleSize = Math.max(2, Math.floor(MAX_READS / queries.length));
   let isEqual = true;
   for (const [i, query] of queries.entries()) {
-    const isSampled = i < queries.length - 1;
+    const isSampled = nodes.length > 5 && i < queries.length - 1;
     const readers = isSampled ? nodes.filter((_, j) => (i + j) % nodes.length < sampleSize) : nodes;
     const results = await Promise.all(readers.map((node) => story.read(node, query)));
     isEqual &&= new Set(results.map(normalize)).size <= 1;

@@ -49,10 +49,14 @@ class FinalClient {
   async readEveryKey(): Promise<void> {
     const story = this.#story;
     const { kernel, limits } = story.world;
+    // Use at most half of the remaining events, or a correct program with slow calls and frequent
+    // heartbeats could hit the event limit.
+    const lastEvent = (kernel.eventCount + limits.events) / 2;
     for (const [key, { isUnread }] of new Map(story.keys)) {
-      // Stop early, or a correct program with slow calls and frequent heartbeats could hit the
-      // event limit.
-      if (this.#lastRead.size > 0 && kernel.eventCount > limits.events / 2) return;
+      if (kernel.eventCount > lastEvent) {
+        story.warnings.add('The final check skipped some keys to stay within `limits.events`.');
+        return;
+      }
       if (isUnread || story.callCount < MAX_CALLS) await this.read(key);
     }
   }

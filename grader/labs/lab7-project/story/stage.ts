@@ -23,6 +23,8 @@ export class Stage {
   readonly cast: Cast;
   readonly #group: Group;
   readonly #hasRestarts: boolean;
+  /** Whether the plot has ended all faults, after which `letTalk` has no effect. */
+  #isHealed = false;
 
   constructor(client: Client, cast: Cast, hasRestarts: boolean) {
     this.client = client;
@@ -30,6 +32,7 @@ export class Stage {
     this.cast = cast;
     this.#group = limitToGroup(client.story, cast);
     this.#hasRestarts = hasRestarts;
+    this.story.on('calm', () => (this.#isHealed = true));
   }
 
   /** The size of a bare majority. */
@@ -70,6 +73,7 @@ export class Stage {
    */
   async finish(): Promise<void> {
     const { story, client } = this;
+    if (this.#isHealed && story.hasFinalCheck) return;
     const left = story.dice.shuffled(this.cast).filter((node) => story.isUp(node));
     if (left.length === this.cast.length && story.isClaimed('loss'))
       for (const node of left.slice(-2)) {

@@ -50,6 +50,15 @@ describe('lab6', () => {
     expect(new Set(writers).size).toBe(3);
     expect(faults).toEqual(expected);
   });
+
+  test('five replicas each read all of 100 keys before a new write can rescue them', async () => {
+    async function useManyKeys(story: GossipStory): Promise<void> {
+      story.startReplicas(5);
+      for (let i = 0; i < 100; i++) await story.read('n1', `k${i}`);
+    }
+    const { answers } = await runTest('lab6', { run: useManyKeys });
+    expect(answers.findIndex(({ method }) => method === 'write')).toBe(500);
+  });
 });
 
 describe('lab7', () => {
@@ -73,6 +82,22 @@ describe('lab7', () => {
     const { answers } = await runTest('lab7', { run });
     expect(new Set(answers.map(({ node }) => node)).size).toBe(5);
     expect(answers.map(({ method }) => method)).toContain('put');
+  });
+
+  test.each([
+    [5, true],
+    [100, false],
+  ])('past half of the event limit, all of %i keys are read: %s', async (keys, readsAll) => {
+    async function run(story: ProjectStory): Promise<void> {
+      await startFive(story);
+      for (let i = 0; story.world.kernel.eventCount < 3000; i++)
+        await story.put('n1', `k${i % keys}`, `v${i % keys}`);
+    }
+    const { answers, warnings } = await runTest('lab7', { run, limits: { events: 4000 } });
+    const found = new Set(answers.map(({ value }) => value));
+    const written = Array.from({ length: keys }, (_, i) => `v${i}`);
+    expect(written.every((value) => found.has(value))).toBe(readsAll);
+    expect(warnings).toEqual(readsAll ? undefined : [expect.stringContaining('skipped some keys')]);
   });
 
   test("a dead majority is the scenario's problem, not the program's", async () => {
