@@ -9,6 +9,7 @@ import type { Evidence } from '../../../../kit/monitor.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { AppliedEntry, ReplyEvent, RunFacts, RunWatcher } from '../facts/run-facts.ts';
+import { RegistrationTracker } from './registration-tracker.ts';
 import { identifySession } from './session-rules.ts';
 
 const RULES = ['keeps-recent-sessions'] as const;
@@ -19,7 +20,10 @@ export const evictionRules = {
   watch(context: Context, facts: RunFacts): RunWatcher {
     const rule = new EvictionRule(context, facts);
     return {
-      onEvent: (event) => event.type === 'send' && rule.observeRegistration(event),
+      onEvent(event) {
+        rule.received.observe(event);
+        if (event.type === 'send') rule.observeRegistration(event);
+      },
       onFirstApplied: (entry) => rule.recordEntry(entry),
       onReply: (event) => rule.checkReply(event),
     };
@@ -39,6 +43,8 @@ type EntryUses = {
 };
 
 class EvictionRule extends RulesWithFacts<Context, RunFacts> {
+  /** The RegisterClient requests that servers have received. */
+  readonly received = new RegistrationTracker(this.facts);
   /** The latest confirmed use of each session, by client ID. */
   readonly #confirmed = new Map<string, SessionUse>();
   /** The index of each request's first entry. Late duplicates don't count as using the session. */
@@ -106,14 +112,19 @@ class EvictionRule extends RulesWithFacts<Context, RunFacts> {
     const older = new Set<string>();
     const newer = new Set<string>();
     let registrations = 0;
+    let firstIndex = index + 1;
     for (const use of this.#uses.toReversed()) {
       // Include the session's own entry: in a batch, other requests may have followed it.
       if (use.index < index || (use.index === index && !use.clients.includes(but))) break;
+      firstIndex = use.index;
       registrations += use.registrations;
       for (const client of use.clients)
         if (client !== but) (this.#isNewerThan(index, client) ? newer : older).add(client);
     }
-    return older.size + Math.max(newer.size, registrations);
+    // Either count alone can be too low: a command can encode registrations in any way, and a
+    // server can propose the same request twice.
+    const received = this.received.countFrom(firstIndex, [but, ...older]);
+    return older.size + Math.max(newer.size, registrations, received);
   }
 
   /** Whether a client registered after `index`, and so is already counted as a registration. */
@@ -141,11 +152,11 @@ export function sessionsIn(command: Plain): readonly Session[] {
 }
 
 /**
- * Returns an upper bound on the registrations in a command. Any command or batch item that isn't a
- * request could be one. Metadata next to a request, such as a tag, doesn't count.
+ * Estimates the registrations in a command from its shape. Any command or batch item that isn't a
+ * request could be one. Anything that looks like metadata, as in `[tag, request]`, doesn't count.
  */
 function countRegistrations(command: Plain): number {
-  if (isRequest(command)) return 0;
+  if (isRequest(command)) return operationsIn(command).length > 0 ? 0 : 1;
   const inner = partsOf(command).filter((part) => typeof part === 'object' && part !== null);
   if (inner.length === 0) return Array.isArray(command) ? command.length : 1;
   const requests = inner.filter((part) => operationsIn(part).length > 0);

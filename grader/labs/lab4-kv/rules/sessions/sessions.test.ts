@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { Plain } from '#harness';
 import {
   append,
   cas,
@@ -202,6 +203,42 @@ describe('keeps-recent-sessions', () => {
       for (const command of batch) run.apply({ tag: 'n1 7', command });
       expect(retry(run)).toEqual([]);
     }
+  });
+
+  const request = { operation: get(), session: toSession('b 1') };
+  describe.each<[string, (items: string[]) => Plain]>([
+    ['strings next to a request', (items) => ({ batch: [...items, request] })],
+    ['fields of an object', (items) => ({ ...Object.fromEntries(items.entries()), request })],
+    ['operations', (items) => [...items.map((operation) => ({ operation })), request]],
+    ['a count inside a request', (items) => ({ ...request, registrations: items.length })],
+  ])('with registrations logged as %s', (_, encode) => {
+    const ENDINGS = ['ok', 'unknown', 'a crash', 'no reply'];
+
+    /** Commits one batch that holds client b's request and `count` registrations. */
+    function register(run: HandWrittenKvRun, count: number, ending: string): HandWrittenKvRun {
+      const items = Array.from({ length: count }, () => 'register');
+      const arrived = items.map(() => run.deliver(run.send('c2', 'n2', 'RegisterClient', {})));
+      const command = encode(items);
+      run.probe('n2', 'proposed', { command, n: 1, where: { index: 2, term: 1 } });
+      if (ending === 'unknown') for (const one of arrived) run.reply(one, UNKNOWN);
+      if (ending === 'a crash') run.crash('n2');
+      run.apply(command);
+      if (ending === 'ok')
+        for (const [i, one] of arrived.entries())
+          run.reply(one, { status: 'ok', clientId: `${i}` });
+      return run;
+    }
+
+    test.each(ENDINGS)('counts those that end with %s', (ending) => {
+      expect(retry(register(afterOthers(0), 19, ending))).toEqual([]);
+      expect(retry(register(afterOthers(0), 18, ending))).toEqual(['keeps-recent-sessions']);
+    });
+
+    test.each(ENDINGS.slice(0, 3))('ignores earlier ones that ended with %s', (ending) => {
+      const run = register(new HandWrittenKvRun().apply(null), 20, ending);
+      run.complete('c1', put('v0.', 'y'), null, 'a 1');
+      expect(retry(run)).toEqual(['keeps-recent-sessions']);
+    });
   });
 
   test('a client that registers and then makes a call counts as one session', () => {
