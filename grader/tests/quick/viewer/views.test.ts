@@ -89,6 +89,14 @@ describe('in the Lab 3 view', () => {
     expect(readFollowers()).toBeUndefined();
   });
 
+  test("a PreVote's proposed term doesn't become the server's term", async () => {
+    const run = new RecordedTrace().start('n1').save('n1', { currentTerm: 1, votedFor: null });
+    const preVote = { ...call, method: 'PreVote' };
+    run.send('n1', 'n2', { ...preVote, args: { term: 2 } });
+    run.send('n1', 'n2', { ...preVote, kind: 'rpc-reply', reply: { term: 2, voteGranted: true } });
+    expect(readCards(await loadView('lab3-raft'), run)[0]).toMatchObject({ badge: 'term 1' });
+  });
+
   test('a server leads from its first heartbeat until it learns of a newer term', async () => {
     const view = await loadView('lab3-raft');
     const run = new RecordedTrace().start('n1').save('n1', { currentTerm: 1, votedFor: 'n1' });
