@@ -30,8 +30,8 @@ export type Shards = {
   /** Pending migration steps and client requests, by call ID. */
   readonly steps: { readonly [call: number]: StepRequest };
   readonly requests: { readonly [call: number]: ClientRequestArgs };
-  /** Each client's last executed sequence number, used to ignore duplicates. */
-  readonly executed: { readonly [client: string]: number };
+  /** Each session's last executed sequence number, used to ignore duplicates. */
+  readonly executed: { readonly [session: string]: number };
 };
 
 export const NO_SHARDS: Shards = {
@@ -106,9 +106,11 @@ function followExecution(
   answer: Value,
 ): Shards {
   const { clientId = '', sequenceNum = Infinity } = session ?? {};
-  if (sequenceNum <= (shards.executed[clientId] ?? 0)) return shards;
-  const executed = session ? { ...shards.executed, [clientId]: sequenceNum } : shards.executed;
   const shard = shardOf(operation.key);
+  // Client IDs may be unique only within a shard.
+  const id = `${shard}/${clientId}`;
+  if (sequenceNum <= (shards.executed[id] ?? 0)) return shards;
+  const executed = session ? { ...shards.executed, [id]: sequenceNum } : shards.executed;
   const own = shards.groups[group] ?? {};
   const { num = 0, stage, data = {} } = own[shard] ?? {};
   const held: Holding = {

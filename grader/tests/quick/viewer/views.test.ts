@@ -214,3 +214,17 @@ test('the Lab 5 view tracks a shard as it is awaited, served, frozen and deleted
     { ...full, title: 'g2' },
   ]);
 });
+
+test('the Lab 5 view detects duplicate requests separately for each shard', async () => {
+  const run = new RecordedTrace().start('g1').save('g1', { currentTerm: 1 });
+  run.probe('g1', 'role', { role: 'server', group: 'g1', servers: ['g1'], directory: ['s1'] });
+  const session = { clientId: '1', sequenceNum: 1 };
+  for (const [call, key] of ['a', 'b', 'a'].entries()) {
+    const rpc = { method: 'ClientRequest', call };
+    const operation = { op: 'put', key, value: `v${call}.` };
+    run.send('c1', 'g1', { kind: 'rpc', ...rpc, args: { operation, session } });
+    run.send('g1', 'c1', { kind: 'rpc-reply', ...rpc, reply: { status: 'ok', answer: null } });
+  }
+  const [card] = readCards(await loadView('lab5-sharding'), run);
+  expect(card).toMatchObject({ data: 'a = v0: kept, b = v1: kept' });
+});
