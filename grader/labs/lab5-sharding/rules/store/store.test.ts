@@ -3,6 +3,7 @@ import { nameEvent } from '#harness';
 import {
   append,
   createConfig,
+  EXPIRED,
   get,
   HandWrittenShardRun,
   OK,
@@ -69,6 +70,19 @@ describe("Lab 4's rules across several groups", () => {
     const [violation] = run.emit(applied).violations;
     expect(violation?.rule).toBe('refusal-is-final');
     expect(violation?.proof.map(({ event }) => event)).toContain(nameEvent(applied));
+  });
+
+  test('the proof cites the session-expired reply after which a clerk retried its call', () => {
+    const run = start();
+    const operation = append('v1.', 'a');
+    const call = run.call('c1', operation);
+    run.exchange(run.request('c1', 'g1', operation, 'x 1'), EXPIRED);
+    complete(run, 'c2', 'g1', put('v2.', 'a'), 'v1.', 'y 1');
+    complete(run, 'c2', 'g1', put('v3.', 'a'), 'v2.', 'y 2');
+    run.exchange(run.request('c1', 'g1', operation, 'z 1'), ok('v3.')).end(call, ok('v3.'));
+    const violation = run.violations.find(({ rule }) => rule === 'exactly-once');
+    const texts = violation?.proof.map(({ text }) => text);
+    expect(texts).toContain('receives session-expired for append a v1');
   });
 
   test('client IDs must be unique within a shard, but not across shards', () => {
