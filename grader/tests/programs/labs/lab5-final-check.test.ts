@@ -38,3 +38,15 @@ test.each(Object.entries(ENDINGS))('a custom scenario may end with %s', async (t
     expect({ verdict, violation, error, warnings }).toEqual({ verdict: 'pass' });
   }
 });
+
+test.each([2, 5])('asking for %i servers per group starts 3, with a warning', async (servers) => {
+  const run = async (story: ShardStory): Promise<void> => {
+    story.startCluster({ groups: 1, servers, controllers: 0 });
+    expect([...story.world.nodes.keys()]).toEqual(expect.arrayContaining(['g1a', 'g1b', 'g1c']));
+  };
+  const scenario = completeOwnTest({ title: 'group size', run }, lab);
+  expect(await runOnce({ kit, scenario, program, seed: 'custom/1' })).toMatchObject({
+    verdict: 'pass',
+    warnings: [expect.stringContaining(`3 servers per group instead of ${servers}`)],
+  });
+});
