@@ -12,6 +12,10 @@ import type { CommandDeclaration } from './declare-command.ts';
 import { didYouMean, findNearest } from './did-you-mean.ts';
 import { describeLostFlags } from './lost-flags.ts';
 
+/** Removes `--`, which pnpm passes on, and fixes pasted flags that start with an en or em dash. */
+export const normalizeArgs = (args: readonly string[]): string[] =>
+  args.filter((arg) => arg !== '--').map((arg) => arg.replace(/^[-–—]+(?=[a-z]{2})/, '--'));
+
 /** Parses arguments according to the command's declaration. @throws UsageError */
 export function readArgs<Name extends CommandName>(
   name: Name,
@@ -29,8 +33,7 @@ export function readArgs<Name extends CommandName>(
       [flag, { type: value === undefined ? 'boolean' : 'string', multiple: many }] as const,
   );
   const { values, positionals, tokens } = parseArgs({
-    // npm strips `--`, but pnpm passes it on. Pasted flags may start with an en or em dash.
-    args: args.filter((arg) => arg !== '--').map((arg) => arg.replace(/^[-–—]+(?=[a-z]{2})/, '--')),
+    args: normalizeArgs(args),
     options: Object.fromEntries(options),
     allowPositionals: true,
     // We validate the flags below, to give our own error messages.

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { asksForHelp } from '../../../cli/commands/help.ts';
 import { main } from '../../../cli/main.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { captureOutput } from '../../support/capture-output.ts';
@@ -29,4 +30,21 @@ test('help without arguments lists every command', async () => {
   const lines = await printed('help');
   for (const name of commands) expect(lines).toContainEqual(expect.stringMatching(`^  ${name} `));
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
+});
+
+test.each([
+  ['grade', 'help', true],
+  ['grade', 'lab1 help', true],
+  ['grade', '--watch help', true],
+  ['grade', '--salt --help', true],
+  ['grade', '--salt=x help', true],
+  ['grade', 'lab1 --salt help', false],
+  ['grade', 'lab1 —salt help', false],
+  ['test', '-t help', false],
+  ['journal', 'help', true],
+  ['journal', '-- help', true],
+  ['journal', 'retries did not help', false],
+  ['journal', 'help came from the diagram', false],
+] as const)('%s %s asks for help: %s', (name, args, expected) => {
+  expect(asksForHelp(args.split(' '), name)).toBe(expected);
 });
