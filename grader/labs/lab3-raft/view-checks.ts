@@ -1,5 +1,6 @@
 /**
- * The main rules that apply to each kind of event. Rules that only watch a deadline aren't listed.
+ * The main rules that check each kind of event. The viewer assumes that a rule that isn't listed
+ * here checks every event.
  */
 export const CHECKS = {
   RequestVote: [
