@@ -143,7 +143,7 @@ function renderResults(lower: readonly Lab[]): Html {
     </div>
     <div class="bar foot">
       <span class="room">This grade is unofficial. To submit your work, download it.</span>
-      <span id="stale" hidden>Your code has changed since it was graded.</span>
+      <span id="stale" hidden>The code has changed since it was graded.</span>
     </div>
   </section>`;
 }
