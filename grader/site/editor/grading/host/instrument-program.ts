@@ -10,9 +10,20 @@ import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.t
 /** The number of loop iterations and function calls between checks by the host. */
 const MARKS_PER_CHECK = 64;
 
-const PROLOGUE =
-  'var $$result, $$marks = 0, $$growth = 0, $$look = require("#harness").lookAtProgram;' +
-  `var $$mark = () => { $$marks = ${MARKS_PER_CHECK}; $$look($$growth); $$growth = 0; };`;
+/**
+ * `$$entry` counts `target[key] = …`, and `$$member` counts `target.set(key, …)` and
+ * `target.add(key)`, unless the key already exists. Checking that evaluates `target` twice, so it
+ * starts only when the host reports an unusually busy event.
+ */
+const PROLOGUE = `
+  var $$result, $$isBusy, $$marks = 0, $$growth = 0, $$look = require("#harness").lookAtProgram;
+  var $$mark = () => { $$marks = ${MARKS_PER_CHECK}; $$isBusy = $$look($$growth); $$growth = 0; };
+  var $$hasOwn = Object.hasOwn, $$Map = Map, $$Set = Set;
+  var $$entry = (target, key) =>
+    (target && typeof key !== "object" && $$hasOwn(target, key) || ++$$growth, key);
+  var $$member = (target, key) =>
+    ((target instanceof $$Map || target instanceof $$Set) && target.has(key) || ++$$growth, key);
+`.replaceAll('\n', '');
 const MARK = '--$$marks < 0 && $$mark()';
 const GROWTH = '++$$growth';
 
@@ -49,11 +60,38 @@ function findGrowth(node: AnyNode): AnyNode | undefined {
 /** Code to insert before and after an AST node. */
 type Wrapping = readonly [node: AnyNode, before: string, after: string];
 
-function listWrappings(node: AnyNode): Wrapping[] {
+/** Whether an expression has no calls or assignments, so that it can be evaluated twice. */
+function isRepeatable(node: AnyNode): boolean {
+  if (node.type === 'MemberExpression') return [node.object, node.property].every(isRepeatable);
+  if (node.type === 'BinaryExpression') return [node.left, node.right].every(isRepeatable);
+  return /^(Identifier|PrivateIdentifier|Literal|ThisExpression)$/.test(node.type);
+}
+
+/** For a write that may replace an existing key, returns its `target[key]` or `target.set`. */
+function findKeyedWrite(node: AnyNode): AnyNode | undefined {
+  if (node.type === 'AssignmentExpression' && node.operator === '=') return node.left;
+  if (node.type !== 'CallExpression' || node.arguments[0]?.type === 'SpreadElement')
+    return undefined;
+  return ['set', 'add'].includes(findMethodName(node)) ? node.callee : undefined;
+}
+
+/** @param grown the result of `findGrowth(node)` */
+function countGrowth(node: AnyNode, grown: AnyNode, code: string): Wrapping {
+  const write = findKeyedWrite(node);
+  if (write?.type === 'MemberExpression' && isRepeatable(write.object)) {
+    const target = code.slice(write.object.start, write.object.end);
+    const count = node.type === 'CallExpression' ? '$$member' : '$$entry';
+    // Copying a line break would change the line numbers.
+    if (!target.includes('\n')) return [grown, `${count}($$isBusy && (${target}), (`, '))'];
+  }
+  return [grown, `(${GROWTH}, `, ')'];
+}
+
+function listWrappings(node: AnyNode, code: string): Wrapping[] {
   if (/^(While|DoWhile|For|ForIn|ForOf)Statement$/.test(node.type))
     return [[(node as { body: AnyNode }).body, `{${MARK};`, '}']];
   const grown = findGrowth(node);
-  if (grown) return [[grown, `(${GROWTH}, `, ')']];
+  if (grown) return [countGrowth(node, grown, code)];
   // Instrument arrow functions that create promises. They can build an infinite promise chain even
   // though each call returns.
   if (node.type === 'ArrowFunctionExpression' && node.expression)
@@ -87,7 +125,10 @@ export function instrumentProgram(code: string, hasTailCalls = false): string {
     const mark = (node as { async?: boolean }).async ? `${GROWTH}, ${MARK}` : MARK;
     if (body && body.type === 'BlockStatement')
       opening.push({ at: body.start + 1, text: `${mark};` });
-    const wrappings = [...(hasTailCalls ? preventTailCall(node) : []), ...listWrappings(node)];
+    const wrappings = [
+      ...(hasTailCalls ? preventTailCall(node) : []),
+      ...listWrappings(node, code),
+    ];
     for (const [{ start, end }, before, after] of wrappings) {
       opening.push({ at: start, text: before });
       closing.push({ at: end, text: after });

@@ -92,6 +92,11 @@ export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
       export function size(this: void, a: unknown, b?: number) { return [a, b] satisfies object; }`,
     ...passes,
   },
+  'millions of overwrites in one event': {
+    top: 'const rows = [[0]], map = new Map(), set = new Set(); let i = 0;',
+    line: 'for (; i < 1.7e6; i++) { rows[i % 1][0] = i; map.set(0, i); set.add(0); }',
+    ...passes,
+  },
   'an arrow in a comment': { top: '// client --> server', ...passesEsbuild },
   'a namespace, and a variable that changes': {
     top: "import { count, Up } from './more.ts';",
