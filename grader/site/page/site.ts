@@ -5,6 +5,7 @@ import { showEditorProgress } from './editor-progress.ts';
 function loadSearch(): void {
   const script = document.createElement('script');
   script.src = 'assets/search.js';
+  script.onerror = () => search?.addEventListener('click', loadSearch, { once: true });
   document.head.append(script);
 }
 

@@ -8,11 +8,8 @@ import { findFigures } from './find-figures.ts';
 import { loadPart } from './load-part.ts';
 
 const NEAR = '1500px';
-const loaded = new Set<string>();
 
 function loadLab(lab: string): void {
-  if (loaded.has(lab)) return;
-  loaded.add(lab);
   void loadPart(`figures-${lab}.js`);
 }
 
