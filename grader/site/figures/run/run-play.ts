@@ -101,5 +101,6 @@ export async function runPlay(lab: FigureLab, play: Play, changes: RunChanges): 
   const program = findCourseProgram(lab, play);
   if (!program) throw new Error(`there is no program for ${play.id}`);
   const code = play.misreading ? 'reference code with one bug' : (play.program ?? 'reference code');
-  return { ...(await runOn(lab, play, changes, program)), code };
+  const isProvided = lab.findProgram(providedProgramName(play)) !== undefined;
+  return { ...(await runOn(lab, play, changes, program)), code: isProvided ? code : 'your code' };
 }

@@ -154,6 +154,12 @@ describe("a student's program", async () => {
     expect(await runWith(reference, steps)).toMatchObject({ code: 'your code' });
   });
 
+  test("is labeled as the student's if the solutions have been removed", async () => {
+    const findProgram = (name: string) => (name === 'own A' ? reference : undefined);
+    const { code } = await runPlay({ ...lab, findProgram }, play, NO_CHANGES);
+    expect(code).toBe('your code');
+  });
+
   test("is replaced by the reference if it can't complete the play", async () => {
     const unwritten: NodeProgram = () => ({ start: () => todo('A1') });
     const result = await runWith(unwritten, play.scenario.steps);
