@@ -5,7 +5,7 @@ import type { Lab } from '../../kit/manifest.ts';
 /** File contents, keyed by repository path, such as `labs/lab1-rpc/client.ts`. */
 export type Files = Readonly<Record<string, string>>;
 
-/** A lab's outline and files. `steps` is empty except for the open lab and its dependencies. */
+/** A lab's outline and files. `parts` is empty except for the open lab. */
 export type EditorLab = Pick<Lab, 'id' | 'folder' | 'title' | 'parts'> & {
   /** The starter code for the files that the student writes. */
   readonly skeletons: Files;

@@ -89,10 +89,9 @@ export async function readEditorData(
 export function writeDataScript(data: EditorData, { id, lower }: EditorLab): string {
   const labs = data.labs.map(({ mistakes, ...lab }) => {
     if (lab.id === id) return { ...lab, mistakes };
-    if (lower.includes(lab.id)) return lab;
+    if (lower.includes(lab.id)) return { ...lab, parts: [] };
     const given = Object.fromEntries(Object.keys(lab.given).map((file) => [file, '']));
-    const parts = lab.parts.map((part) => ({ ...part, steps: [] }));
-    return { ...lab, parts, given, stableSkeletons: undefined };
+    return { ...lab, parts: [], given, stableSkeletons: undefined };
   });
   return `const EDITOR_DATA=${JSON.stringify({ ...data, labs })};\n`;
 }

@@ -45,10 +45,12 @@ const findFlag = (words: readonly string[], flag: string): string | undefined =>
 /** Parses a grading target such as `lab3a1`, or a scenario ID. */
 function parseTarget(
   word: string,
-  { labs }: EditorContext,
+  { lab }: EditorContext,
 ): { id: string; selection: GradeSelection } | undefined {
-  const owner = labs.find((lab) => hasScenario(lab, word));
-  if (owner) return { id: owner.id, selection: { scenario: word } };
+  // The page lists only its own lab's scenarios, but every ID starts with its lab's number.
+  const owner = `lab${word.charAt(0)}`;
+  if (owner === lab.id ? hasScenario(lab, word) : /^\d[a-z]-/.test(word))
+    return { id: owner, selection: { scenario: word } };
   const [, id, letter, number] = /^(lab\d)(?:([a-z])(\d)?)?$/.exec(word) ?? [];
   if (id === undefined) return undefined;
   const part = letter?.toUpperCase();

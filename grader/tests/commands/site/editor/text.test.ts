@@ -28,6 +28,7 @@ test.each([
   ['at labs/lab1-rpc/gone.ts:3', 'at labs/lab1-rpc/gone.ts:3'],
   ['of 1a-herd, not 1a-swarm', 'of [1a-herd|run,1a-herd], not 1a-swarm'],
   ['Alone: npm run grade lab1e.', 'Alone: [the grading run for part E|grade,{part:E}].'],
+  ['With: npm run grade 3a-minority', 'With: [the Lab 3 editor|link,lab3-editor.html]'],
   ['With: npm run grade lab3', 'With: [the Lab 3 editor|link,lab3-editor.html]'],
   ['break-it.html#level=x (npm run notes)', '[the level x|link,break-it.html#level=x]'],
   ['2 open tests fail: npm run open lab3b', '2 open tests fail'],
