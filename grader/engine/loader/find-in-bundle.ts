@@ -9,16 +9,26 @@ export type BundleMatch = {
   readonly place: SourceLocation | undefined;
 };
 
+/** Maps a character offset in a bundle to its source position. */
+export function locateOffset(
+  code: string,
+  offset: number,
+  findSource: FindSource,
+): SourceLocation | undefined {
+  const before = code.slice(0, offset).split('\n');
+  return findSource(before.length, (before.at(-1) ?? '').length + 1);
+}
+
 /**
- * Finds all matches of `pattern` in a bundle, with source positions. The bundler removes most
- * comments, but keeps some, such as those above class members. These can match too.
+ * Finds all matches of `pattern` in a bundle's text, with source positions. This includes strings
+ * and the comments that the bundler keeps. Use `BundleSyntax` to exclude them.
  */
 export const findInBundle = (
   code: string,
   pattern: RegExp,
   findSource: FindSource,
 ): BundleMatch[] =>
-  [...code.matchAll(pattern)].map((match) => {
-    const before = code.slice(0, match.index).split('\n');
-    return { match, place: findSource(before.length, (before.at(-1) ?? '').length + 1) };
-  });
+  [...code.matchAll(pattern)].map((match) => ({
+    match,
+    place: locateOffset(code, match.index, findSource),
+  }));

@@ -7,7 +7,8 @@ import path from 'node:path';
 import * as z from 'zod';
 import { joinNames } from '../../kit/values.ts';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
-import { findInBundle } from '../loader/find-in-bundle.ts';
+import { BundleSyntax } from '../loader/bundle-syntax.ts';
+import { findInBundle, locateOffset, type FindSource } from '../loader/find-in-bundle.ts';
 import { isCourseFile, type Dependencies, type ProvidedFiles } from '../loader/program-folder.ts';
 import { StackMapper, type SourceLocation } from '../loader/stack-mapper.ts';
 import { resolveDisplayPath, solutionEntry, studentEntry, ROOT } from '../paths.ts';
@@ -85,15 +86,19 @@ export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): Mis
     place !== undefined &&
     isFileOf(lab, place.file) &&
     !lab.given.includes(path.basename(place.file));
-  const find = (pattern: RegExp) =>
-    findInBundle(code, pattern, (line, column) => mapper.originalPlace(line, column)).flatMap(
-      ({ match, place }) => (isStudentCode(place) ? [{ step: match[1] ?? '', place }] : []),
-    );
+  const findSource: FindSource = (line, column) => mapper.originalPlace(line, column);
+  const syntax = new BundleSyntax(code);
   // The bundler turns `todo('A1')` into `(0, harness.todo)("A1")`.
-  const todos = find(/\btodo\)\("(\w+)"\)/g).map((todo) => ({ lab, ...todo }));
+  const todos = findInBundle(code, /\btodo\)\("(\w+)"\)/g, findSource).flatMap(({ match, place }) =>
+    isStudentCode(place) && syntax.isInIdentifier(match.index)
+      ? [{ lab, step: match[1] ?? '', place }]
+      : [],
+  );
+  const isDefined = (name: string): boolean =>
+    syntax.findDefinitions(name).some((at) => isStudentCode(locateOffset(code, at, findSource)));
   // Some steps have no `todo`, because the student must add a new function instead.
   const missingFunctions = Object.entries(lab.addedFunctions)
-    .filter(([, name]) => find(new RegExp(`\\b${name}\\b`, 'g')).length === 0)
+    .filter(([, name]) => !isDefined(name))
     .map(([step]) => ({ lab, step }));
   return [...todos, ...missingFunctions].toSorted((a, b) => (a.step < b.step ? -1 : 1));
 }
