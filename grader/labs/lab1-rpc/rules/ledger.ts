@@ -7,6 +7,7 @@ import { formatName } from '../story/format-name.ts';
 import type { Call } from './calls.ts';
 import { ROUNDING_ERROR } from './rounding-error.ts';
 import { PAGE_ENTRIES } from './wire.ts';
+import { WriteHistory } from './write-history.ts';
 import { findOwn, isDeepEqual, isFields, toText } from '../../../kit/values.ts';
 
 /** A save that reached the disk, even if a crash interrupted it. */
@@ -48,14 +49,15 @@ export class BankLedger {
   readonly node: NodeId;
   books: Books | undefined;
   /**
-   * The entry with receipt n is at index n - 1. We see only the entries in `lastPage`, so a save
-   * that adds more than a page of entries leaves the older ones undefined.
+   * The entry with receipt n is at index n - 1. It is undefined if it never appeared in `lastPage`
+   * and no recorded step accounts for it.
    */
   readonly entries: (LedgerEntry | undefined)[] = [];
   readonly byMemo = new Map<string, LedgerEntry[]>();
   readonly steps = new Map<string, ExecutedStep[]>();
   readonly paid = new Map<string, Payment & { readonly receipt: number }>();
   depositTotal = 0;
+  readonly #writes = new WriteHistory();
   readonly #balances = new Map<string, number>();
   readonly #owners = new Map<string, string>();
   readonly callOf: (memo: string) => Call | undefined;
@@ -70,6 +72,7 @@ export class BankLedger {
   }
 
   addStep(memo: string, step: ExecutedStep): void {
+    this.#writes.record(step.event);
     const steps = this.steps.get(memo);
     if (steps) steps.push(step);
     else this.steps.set(memo, [step]);
@@ -153,9 +156,14 @@ export class BankLedger {
     this.entries.length = kept;
   }
 
-  #enter(event: SaveEvent, { receipts, lastPage }: Books): readonly LedgerEntry[] {
+  #enter(event: SaveEvent, books: Books): readonly LedgerEntry[] {
+    const { receipts, lastPage } = books;
     const known = this.entries.length;
-    const fresh = known === receipts ? [] : lastPage.slice(Math.min(0, known - receipts));
+    const skipped = this.#writes
+      .findSkipped(books, known, (memo) => this.hasEntry(memo))
+      .map((write) => ({ ...write, method: this.callOf(write.memo)?.method ?? 'call' }));
+    const listed = known === receipts ? [] : lastPage.slice(Math.min(0, known - receipts));
+    const fresh = [...skipped, ...listed];
     this.entries.length = Math.max(0, receipts - fresh.length);
     return fresh.map((entry) => {
       const { receipt, method, memo } = entry;

@@ -1,0 +1,108 @@
+import { expect, test } from 'vitest';
+import { startWith } from '../../../../labs/lab1-rpc/node.ts';
+import type { Books, Step } from '../../../../labs/lab1-rpc/types.ts';
+import { parts } from '../../../../solutions/lab1-rpc/index.ts';
+import { AtMostOnceServer, type Call } from '../../../../solutions/lab1-rpc/server.ts';
+import { runOnce } from '../../../engine/run/run.ts';
+import { defineScenario, kit } from '../story/index.ts';
+import { HandWrittenBankRun } from './hand-written-run.ts';
+
+const MEMOS = Array.from({ length: 40 }, (_, i) => `m${i}`);
+
+function startCalls(): HandWrittenBankRun {
+  const run = new HandWrittenBankRun();
+  for (const memo of MEMOS) run.call('c1', memo).deliver(run.request(memo));
+  return run;
+}
+
+function deposit(run: HandWrittenBankRun, memo: string, before: Books): Books {
+  const books = run.booksAfterDeposit(memo, before);
+  run.runStep(memo, { receipt: books.receipts, balance: books.receipts * 10 }, books.receipts);
+  return books;
+}
+
+const depositAll = (run: HandWrittenBankRun, memos: readonly string[]): Books =>
+  memos.reduce((books, memo) => deposit(run, memo, books), run.books);
+
+test('reads and discarded steps are not mistaken for entries of a large save', () => {
+  const run = startCalls();
+  depositAll(run, MEMOS.toReversed());
+  let { books } = run;
+  for (const memo of MEMOS) {
+    deposit(run, memo, run.books);
+    books = deposit(run, memo, books);
+    run.runStep('read', { balance: 0 }, books.receipts);
+  }
+  depositAll(run, MEMOS.slice(0, 5).toReversed());
+  run.saveBooks(books);
+  MEMOS.forEach((memo, i) => run.reply(memo, { receipt: i + 1, balance: (i + 1) * 10 }));
+  expect(run.brokenRules).toEqual([]);
+});
+
+test.each([
+  ['at-most-once', ['m0', ...MEMOS]],
+  ['nothing-invented', ['ghost', ...MEMOS]],
+  ['saves-before-replying', MEMOS.slice(1)],
+])('%s covers the start of a large save', (rule, memos) => {
+  const run = startCalls();
+  deposit(run, 'm0', run.books);
+  run.saveBooks(depositAll(run, memos));
+  const receipt = Math.max(1, memos.indexOf('m0') + 1);
+  run.reply('m0', { receipt, balance: receipt * 10 });
+  expect(run.brokenRules).toEqual([rule]);
+});
+
+test('the balances of a large save must include its oldest entries', () => {
+  const run = startCalls();
+  run.saveBooks({ ...depositAll(run, MEMOS), balances: { alice: 320 } });
+  expect(run.brokenRules).toEqual(['nothing-invented', 'money-is-conserved']);
+});
+
+/** A correct server that collects calls for 50 ms and saves them together. */
+class BatchingServer extends AtMostOnceServer {
+  readonly #queue: { call: Call; step: Step }[] = [];
+
+  protected override async work(next: Call): Promise<void> {
+    this.markStarted(next);
+    const ready = { call: next, step: await this.service.begin(next.method, next.args) };
+    if (this.#queue.push(ready) > 1) return;
+    await this.env.sleep(50);
+    let [books, memory] = [this.loadBooks(), this.loadMemory()];
+    const replies = this.#queue.splice(0).map(({ call, step }) => {
+      const after = step(books);
+      const result = { status: 'ok', value: after.value } as const;
+      [books, memory] = [after.books, this.memoryAfter(memory, call, result)];
+      this.markEnded(call);
+      return { call, result };
+    });
+    this.save(books, memory);
+    for (const { call, result } of replies) this.reply(call, result);
+  }
+}
+
+test('a server that saves 40 calls at once passes, even if their replies are lost', async () => {
+  const start = startWith({
+    ...parts,
+    createServer: (env, service) => new BatchingServer(env, service).serve(),
+  });
+  const scenario = defineScenario({
+    steps: ['C1'],
+    points: 1,
+    title: '40 calls arrive together.',
+    shape: 'story',
+    witnesses: {},
+    async run(story) {
+      story.addBank();
+      story.addClients(['c0', 'c1', 'c2', 'c3']);
+      const memos = MEMOS.map(() => story.nextMemo());
+      const { askedAgain } = story.dropReplies(memos);
+      const args = { account: 'alice', amount: 1 };
+      await Promise.all(
+        memos.map((memo, i) => story.call(`c${i % 4}`, 'deposit', { memo, ...args })),
+      );
+      expect(askedAgain.size).toBe(40);
+    },
+  });
+  const run = await runOnce({ kit, scenario, program: () => ({ start }) as never, seed: '1' });
+  expect(run.violation?.text ?? run.error ?? run.verdict).toBe('pass');
+});
