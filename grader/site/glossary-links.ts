@@ -48,7 +48,7 @@ function renderTerm({ file }: SitePage, { anchor, text }: Entry, word: string): 
   return html`<a class="term" href="${file}#${anchor}" title="${meaning}">${word}</a>`;
 }
 
-/** Glossary terms that appear in the grading reports for every lab. */
+/** Glossary terms that can appear in any lab's grading reports. */
 export const REPORT_WORDS: readonly string[] = ['scenario', 'seed', 'fault', 'node', 'calm'];
 
 export function renderReportWords(pages: readonly SitePage[]): Html[] {

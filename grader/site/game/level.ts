@@ -28,8 +28,9 @@ export type Step = {
   /** A general hint. It can be shown in any game state, so it mustn't name a button or server. */
   readonly tip: string;
   /**
-   * Set only on tutorial steps, where advice is always shown. Lists the buttons to recommend, best
-   * first. Each button is identified by a prefix of its key.
+   * The buttons to recommend, best first, such as 'next, timeout n1'. Each item matches the start
+   * of a button's key. Setting this makes the step a tutorial step, which shows its advice without
+   * waiting for the player to ask.
    */
   readonly cue?: string;
   /** The kinds of event that complete the step. Unset for the last step, which is the win. */

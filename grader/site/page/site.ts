@@ -50,8 +50,8 @@ function addCopyButton(command: HTMLElement): void {
   frame.append(command, button);
 }
 
-// The clipboard API needs a secure context. Multi-line blocks get no copy button, because they list
-// alternative commands.
+// The clipboard API needs a secure context. Multi-line blocks get no copy button, because they
+// often list alternative commands.
 if (isSecureContext)
   for (const command of document.querySelectorAll<HTMLElement>('pre.command'))
     if (!command.textContent.trim().includes('\n')) addCopyButton(command);

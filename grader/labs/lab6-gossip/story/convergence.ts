@@ -29,8 +29,8 @@ export async function compareReplicas(
 }
 
 /**
- * Like `story.waitAndRead`, but returns as soon as the replicas agree. If they never do, the last
- * reads come late enough to violate `spreads`.
+ * Like `story.waitAndRead`, but returns after the first round of reads in which the replicas agree.
+ * If they never do, the last reads come late enough to violate `spreads`.
  * @param nodes connected replicas; by default, all that are running
  */
 export async function untilConverged(
@@ -45,7 +45,7 @@ export async function untilConverged(
 
 /**
  * Ends all faults and waits for writes to spread. If the scenario has a final check, this returns
- * as soon as the replicas agree. Otherwise, it waits the full 30 s.
+ * early once reads show that the replicas agree. Otherwise, it waits the full 30 s.
  */
 export async function healAndConverge(story: GossipStory): Promise<void> {
   if (!story.hasFinalCheck) return story.healAndRead();

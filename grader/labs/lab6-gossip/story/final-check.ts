@@ -1,4 +1,7 @@
-/** The final check of Lab 6's scenarios. It only makes calls, which the usual rules then check. */
+/**
+ * The final check of Lab 6's scenarios. It makes calls and injects faults, but leaves the checking
+ * to the usual rules.
+ */
 import type { NodeId } from '#harness';
 import type { Change, Query } from '../../../../labs/lab6-gossip/types.ts';
 import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
@@ -59,7 +62,10 @@ async function callSessions(story: GossipStory, running: readonly NodeId[]): Pro
   }
 }
 
-/** Reads every key, spreads new writes, calls every session, and reads again after a restart. */
+/**
+ * Ends the faults, reads every key, spreads new writes and calls every session. From step A3 on, if
+ * a replica has crashed during the run, it then restarts replicas and reads again.
+ */
 export async function runFinalCheck(story: GossipStory, scenario: Scenario): Promise<void> {
   story.note(FINAL_CHECK_BEGINS);
   story.nemesis.stop();

@@ -38,7 +38,7 @@ export class GossipStory extends Story {
   replicas: readonly NodeId[] = [];
   /** @internal How many writes have been attempted. */
   writeCount = 0;
-  /** @internal Whether a replica has crashed since it started. */
+  /** @internal Whether any replica has crashed, other than one that was down from the start. */
   hasCrashed = false;
   /** @internal Every session that has made a call. */
   readonly sessions = new Set<string>();

@@ -32,7 +32,7 @@ function copyGossip(story: GossipStory): void {
   story.deliverLateCopies = copyMessages(story, shouldCopy);
 }
 
-/** Adds items to a cart that only the final check reads, so no later write can hide their loss. */
+/** Adds items to a cart that no scenario writes to, so later writes can't hide their loss. */
 async function addBacklog(story: GossipStory, replicas: Cast, count: number): Promise<void> {
   const node = createDice(story.seed, 'backlog').pick(replicas);
   for (let i = 1; i <= count; i++) await story.add(node, 'backlog', `old${i}`);

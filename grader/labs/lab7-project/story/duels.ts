@@ -18,7 +18,7 @@ import { endsAbruptly } from './setup.ts';
 type Duel = {
   readonly client: Client;
   readonly run: RunFollower;
-  /** The calls of a duel begin within this time. */
+  /** Each client in a duel makes its first call within this time. */
   readonly scale: Millis;
   readonly has: (fault: Fault) => boolean;
 };

@@ -1,4 +1,7 @@
-/** The final check of Lab 7's scenarios. It only makes calls, which the usual rules then check. */
+/**
+ * The final check of Lab 7's scenarios. It makes calls and injects faults, but leaves the checking
+ * to the usual rules.
+ */
 import type { NodeId } from '#harness';
 import { ANSWER_TIME, FAULTS, type Key, type Value } from '../../../../labs/lab7-project/types.ts';
 import { keepBareMajority, type BareMajority } from '../../../kit/bare-majority.ts';

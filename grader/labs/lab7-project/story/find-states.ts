@@ -1,6 +1,7 @@
 /**
- * Finds the save that overwrote the value missing from a failing answer. Programs can encode data
- * in any way, so the report only lists matches, and never claims that a value is absent.
+ * Finds events that may explain why a failing answer missed a value: saves that overwrote the
+ * value, and restarts. Programs can encode data in any way, so the report only lists matches, and
+ * never claims that a value is absent.
  */
 import type { Plain } from '#harness';
 import {

@@ -20,9 +20,9 @@ const hasBacklog = (story: ProjectStory): boolean =>
   story.variesSetup && seedNumber(story) % (story.mayInject('restart') ? 17 : 37) === 11;
 
 /**
- * Returns extra key-value pairs to write before the first fault. The scenario never overwrites
- * these keys, so the final check notices if one is lost. Steps with restarts use edge-case strings,
- * to test the program's disk format.
+ * Returns extra key-value pairs to write before the first fault. The scenario almost never
+ * overwrites these keys, so the final check notices if one is lost. Steps with restarts use
+ * edge-case strings, to test the program's disk format.
  */
 export function varyBacklog(story: ProjectStory): (readonly [Key, Text])[] {
   if (!hasBacklog(story)) return [];
@@ -49,7 +49,11 @@ export function varyLateCopies(story: ProjectStory): void {
   story.deliverLateCopies = copyMessages(story, () => !isCalm && dice.chance(0.2));
 }
 
-/** Whether the final check starts with a bare majority. This requires the claim `death`. */
+/**
+ * Whether the final check kills or disconnects a minority, so that a bare majority has to answer.
+ * This happens on half of the seeds, if the program claims `death` and the step injects deaths or
+ * partitions.
+ */
 export const endsWithBareMajority = (story: ProjectStory): boolean =>
   story.hasFinalCheck &&
   story.isClaimed('death') &&

@@ -69,7 +69,8 @@ export class Stage {
 
   /**
    * Reads from two random majorities, if all servers are up and the program claims `loss`. Unless a
-   * final check follows, it then ends all faults and reads again.
+   * final check follows, it then ends all faults and reads again. Does nothing if a final check
+   * follows and the plot has already ended the faults.
    */
   async finish(): Promise<void> {
     const { story, client } = this;

@@ -1,11 +1,12 @@
 /**
- * Removes the open tests and plays from an assignment's file table, since the editor omits them.
+ * Removes the open tests, plays and worked example from an assignment's file table, since the
+ * editor omits them.
  */
 import { copyToken } from '../../edit-tokens.ts';
 import type { Token } from '../../markdown.ts';
 import { isTestOrPlay } from '../work/file-names.ts';
 
-/** Matches the last clause of "Do not change the given files, except for the plays." */
+/** Matches the last clause of "Don't change the given files, except for the plays." */
 const EXCEPTION = /, except for [^]*the plays\.$/;
 
 function cutException(text: Token): Token {

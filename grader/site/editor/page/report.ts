@@ -63,7 +63,7 @@ function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLE
   ];
 }
 
-/** Creates a button for the next step, if the current step is complete. */
+/** Creates a button for the next step, if the current step is complete and nothing failed. */
 function createNextButton({ steps, next, failed }: PageResult, guide: Guide): HTMLElement[] {
   const isDone = steps.some(({ step, done }) => step === guide.step && done);
   if (!isDone || !next || failed.length > 0) return [];

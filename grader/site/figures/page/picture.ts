@@ -66,8 +66,8 @@ function createState(
 }
 
 /**
- * Whether a message appears in the message list. Messages that the reader dropped stay in the list,
- * so that the other rows don't shift.
+ * Whether a message appears in the message list. A lost message stays in the list, so that the
+ * other rows don't shift, unless its link is cut.
  */
 const isListed = ({ state, send }: Scene['flights'][number], { cuts }: Scene): boolean =>
   state === 'lost' ? !cuts.has(nameLink(send.node, send.to)) : state !== 'arrived';

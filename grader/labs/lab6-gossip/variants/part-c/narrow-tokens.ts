@@ -1,4 +1,7 @@
-/** A token covers only the writes on the keys that its session has used. */
+/**
+ * A token is the smallest version vector that covers its session's own writes and the writes that
+ * the session has read.
+ */
 import type {
   Change,
   Query,

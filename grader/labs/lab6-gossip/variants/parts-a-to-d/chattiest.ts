@@ -1,8 +1,8 @@
 /**
  * A correct program that sends as much as part D's budgets allow. With up to five replicas, it
- * floods each write and polls each peer ten times a second. Its tokens carry recent writes, so it
- * rarely has to refuse a session. It also saves on every read, so a crash can come between the
- * grader's read and the write that follows.
+ * floods each write and polls each peer ten times a second. In such clusters its tokens carry
+ * recent writes, so it rarely has to refuse a session, and it saves on every read, so a crash can
+ * come between the grader's read and the write that follows.
  */
 import type { Millis, NodeId } from '#harness';
 import {

@@ -200,7 +200,10 @@ class Turns {
   }
 }
 
-/** Starts the servers and runs the turns. `faults` defaults to all that the program claims. */
+/**
+ * Starts the servers and runs the turns. `faults` defaults to all that the program claims. Turns
+ * drop messages, so this runs duels instead if the faults don't include `loss`.
+ */
 export async function runTurns(client: Client, faults?: readonly Fault[]): Promise<void> {
   const { story, workload } = client;
   const { dice, nemesis } = story;

@@ -1,7 +1,7 @@
 /**
- * A correct program that sends as much as the contract allows. It retries requests every 50 ms.
- * Each server also sends a heartbeat to every server every 50 ms (5 ms on a fast clock), even while
- * idle.
+ * A correct program that sends as much as the contract allows. After the first retry, it resends
+ * quorum requests every 50 ms. Each server also sends a heartbeat to every server every 50 ms (5 ms
+ * on a fast clock), even while idle.
  */
 import type { Start } from '../../../../../labs/lab7-project/types.ts';
 import { start as startSolution } from '../../../../../solutions/lab7-project/index.ts';

@@ -1,7 +1,7 @@
 /**
  * A correct program that is as slow as the contract allows. A call waits 4 s before it begins,
- * retries every 4 s (40 s on a slow clock), and holds its answer until 9.9 s have passed. Paxos
- * decisions aren't announced to the other servers.
+ * waits 4 s between retries of a quorum request (40 s on a slow clock), and holds its answer until
+ * 9.9 s have passed. Paxos decisions aren't announced to the other servers.
  */
 import type { Start } from '../../../../../labs/lab7-project/types.ts';
 import { start as startSolution } from '../../../../../solutions/lab7-project/index.ts';

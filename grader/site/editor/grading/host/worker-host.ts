@@ -18,8 +18,9 @@ const CHECK_INTERVAL_MS = 200;
 /** The length of one CPU measurement. Keep it short, since it blocks the grader's event loop. */
 const MEASURE_MS = 50;
 /**
- * The maximum number of instrumented programs to cache. One grading run can need several: a bundle
- * for each set of dependencies, plus versions of those bundles with loop guards.
+ * The cache of instrumented programs is cleared once it holds more than this many. One grading run
+ * can need several: a bundle for each set of dependencies, plus versions of those bundles with loop
+ * guards.
  */
 const MAX_MARKED_PROGRAMS = 8;
 
