@@ -1,6 +1,6 @@
 /**
  * The final check that runs at the end of a Lab 5 scenario. It uses only features that are required
- * by the scenario's step. It just makes the calls, and the monitors check the results.
+ * by the scenario's step. It asserts nothing, because the monitors check the results.
  */
 import type { Millis, NodeId } from '#harness';
 import {
