@@ -26,11 +26,9 @@ export const MAX_DOWNLOAD_BYTES = 20_000_000_000;
 export const MAX_SUBMISSIONS = 20_000;
 /** The budget for opening the download, as a multiple of one submission's budget. */
 export const DOWNLOAD_BUDGETS = 5;
-/** The total budget for a nested archive, as a multiple of one submission's budget. */
+/** The base budget for a nested archive, as a multiple of one submission's budget. */
 export const SHARED_BUDGETS = 10;
-/**
- * A nested archive's budget grows with its size, by one submission's budget per this many bytes.
- */
+/** A nested archive gets one extra submission budget for each chunk of this size. */
 export const BYTES_PER_SHARED_BUDGET = 1_000_000;
 
 /** Limits on a roster or decisions file. */

@@ -43,7 +43,10 @@ export type LabStatus = {
 export const hasPassed = ({ state }: StepStatus): boolean =>
   state === 'complete' || state === 'outdated';
 
-/** Returns the step's faults that the program doesn't claim to survive, based on past grading. */
+/**
+ * Returns the kinds of fault that this step tests, but that the program didn't claim to survive
+ * when it was last graded.
+ */
 function readUnclaimedFaults(
   history: GradingHistory,
   part: Part,

@@ -19,7 +19,10 @@ const matchFunction = (source: string, name: string): RegExpExecArray | null =>
     'm',
   ).exec(source);
 
-/** Splits `(a) => b` or `(a) { return b; }` into `(a)` and `{ return b; }`. */
+/**
+ * Splits a function into its signature and a block body: `(a) => b` gives `(a)` and `{ return b;
+ * }`. A block in the input must have a newline after its opening brace.
+ */
 function splitFunction(source: string): { signature: string; body: string } | undefined {
   const [, signature, arrow, block] =
     /^([\s\S]*?)(?: =>\s+([\s\S]+)| (\{\n[\s\S]+))$/.exec(source) ?? [];

@@ -84,7 +84,7 @@ export class TraceTail {
       this.#events = this.#events.slice(-this.#maxEvents);
   };
 
-  /** The retained events. Their total size is limited too, since saved values can be large. */
+  /** The retained events. The recent ones also have a size limit, since saves can be large. */
   get events(): TraceEvent[] {
     const recent = this.#events.slice(-this.#maxEvents);
     let bytesLeft = Math.min(MAX_TRACE_BYTES, this.#maxEvents * AVERAGE_EVENT_BYTES);

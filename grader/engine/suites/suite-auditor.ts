@@ -83,7 +83,10 @@ export class SuiteAuditor {
     this.#skewed = createWorker([rewriteSuite('skew-globals', suite.folder, skewGlobals)]);
   }
 
-  /** Returns an error message if a scenario's runs differ with the reference program. */
+  /**
+   * Reruns a scenario on the reference program, and returns an error message if the same seed gives
+   * different runs.
+   */
   async findNondeterminism(id: string, seeds: readonly Seed[]): Promise<string | undefined> {
     const repeated = repeatSeeds(seeds);
     const { differs, inputs } = await this.#compareReference(id, repeated, MAX_EVENTS.routine);

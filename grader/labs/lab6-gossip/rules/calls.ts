@@ -25,7 +25,10 @@ export const toQuery = (request: Query | Change): Query =>
 
 export const canSupersede = ({ kind }: Change): boolean => kind === 'put' || kind === 'remove';
 
-/** A version vector: how many of each replica's writes may have arrived via messages or tokens. */
+/**
+ * For each replica, an upper bound on how many of its writes a node or session could have seen,
+ * through gossip or session tokens.
+ */
 export type VersionVector = ReadonlyMap<NodeId, number>;
 
 export type Call = {

@@ -5,7 +5,7 @@ import type { NodeProgram } from '../../../kit/lab-kit.ts';
 
 /**
  * A factory function for each program, which takes the globals that the program will see.
- * `programs.ts` prepends the definition to this script.
+ * `programs.ts` generates the definition, and `build.ts` prepends it to this script.
  */
 declare const figurePrograms: Readonly<Record<string, (ambient: object) => unknown>>;
 

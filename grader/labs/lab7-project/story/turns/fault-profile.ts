@@ -12,7 +12,7 @@ export type FaultProfile = {
   readonly makes: (move: Move, kind: string) => boolean;
   /** The chance of a restart when a turn is interrupted. Between turns, it is a third of this. */
   readonly restarts: number;
-  /** The chance that the next majority excludes the previous turn's likely leader. */
+  /** The chance of forcing the previous turn's likely leader out of the next majority. */
   readonly deposes: number;
   /** The chance that a turn begins with more than one call. */
   readonly rivals: number;
