@@ -4,8 +4,8 @@ import type { Books, Step } from '../../../../labs/lab1-rpc/types.ts';
 import { parts } from '../../../../solutions/lab1-rpc/index.ts';
 import { AtMostOnceServer, type Call } from '../../../../solutions/lab1-rpc/server.ts';
 import { runOnce } from '../../../engine/run/run.ts';
-import { defineScenario, kit } from '../story/index.ts';
-import { HandWrittenBankRun } from './hand-written-run.ts';
+import { defineScenario, kit } from '../../../labs/lab1-rpc/story/index.ts';
+import { HandWrittenBankRun } from '../../../labs/lab1-rpc/rules/hand-written-run.ts';
 
 const MEMOS = Array.from({ length: 40 }, (_, i) => `m${i}`);
 
