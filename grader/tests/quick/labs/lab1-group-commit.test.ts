@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import type { Books, Step } from '../../../../labs/lab1-rpc/types.ts';
-import { parts } from '../../../../solutions/lab1-rpc/index.ts';
-import { AtMostOnceServer, type Call } from '../../../../solutions/lab1-rpc/server.ts';
+import { solutionEntry, solutionFolder } from '../../../engine/paths.ts';
+import { findLab } from '../../../labs/run-scenario.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import { defineScenario, kit } from '../../../labs/lab1-rpc/story/index.ts';
 import { HandWrittenBankRun } from '../../../labs/lab1-rpc/rules/hand-written-run.ts';
+
+const { parts } = await import(solutionEntry(findLab('lab1')));
+const { AtMostOnceServer } = await import(`${solutionFolder(findLab('lab1'))}/server.ts`);
+type Call = { readonly method: string; readonly args: unknown };
 
 const MEMOS = Array.from({ length: 40 }, (_, i) => `m${i}`);
 
@@ -62,7 +66,7 @@ test('the balances of a large save must include its oldest entries', () => {
 class BatchingServer extends AtMostOnceServer {
   readonly #queue: { call: Call; step: Step }[] = [];
 
-  protected override async work(next: Call): Promise<void> {
+  async work(next: Call): Promise<void> {
     this.markStarted(next);
     const ready = { call: next, step: await this.service.begin(next.method, next.args) };
     if (this.#queue.push(ready) > 1) return;
