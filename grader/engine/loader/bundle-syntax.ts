@@ -57,6 +57,18 @@ export class BundleSyntax {
     return !token || (token.start <= offset && token.type.label === 'name');
   }
 
+  /** Whether a value is a number, or a name that is assigned a number and never a function. */
+  #isNumber(value: AnyNode, seen = new Set<string>()): boolean {
+    if (value.type === 'Literal') return typeof value.value === 'number';
+    const name = readName(value);
+    if (value.type === 'BinaryExpression' || name === 'length') return true;
+    if (name === undefined || seen.has(name)) return false;
+    seen.add(name);
+    const assigned = this.#bindings.filter(({ target }) => readName(target) === name);
+    if (assigned.some((one) => /Function/.test(one.value.type))) return false;
+    return assigned.some((one) => this.#isNumber(one.value, seen));
+  }
+
   /** Returns the offsets of the code that may define a function or method with this name. */
   findDefinitions(name: string): number[] {
     const isString = (node: AnyNode) => node.type.endsWith('Literal') && readName(node) === name;
@@ -65,13 +77,14 @@ export class BundleSyntax {
       .flatMap(({ target }) => readName(target) ?? []);
     const isKey = (node: AnyNode) => isString(node) || constants.includes(readName(node) ?? '');
     const definitions = this.#bindings.filter(({ node, target, value }) => {
-      if (/Literal|Unary|Binary/.test(value.type) || readName(value) === 'undefined') return false;
+      if (/Literal|Unary/.test(value.type) || readName(value) === 'undefined') return false;
       const member = 'key' in node ? node : target;
       if (!('computed' in member)) return readName(target) === name && /Function/.test(value.type);
       if (!member.computed) return readName(target) === name;
       return isKey(member.type === 'MemberExpression' ? member.property : target);
     });
-    const keys = [...definitions.map(({ target }) => target), ...this.#dynamicKeys.filter(isKey)];
+    const functions = definitions.filter(({ value }) => !this.#isNumber(value));
+    const keys = [...functions.map(({ target }) => target), ...this.#dynamicKeys.filter(isKey)];
     return keys.map(({ start }) => start);
   }
 }

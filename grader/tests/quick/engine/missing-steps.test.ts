@@ -18,6 +18,8 @@ test.each([
   'const note = "readIndex"; send({ kind: "readIndex" }); if (m.kind === "readIndex");',
   'const readIndex = log.length; raft.readIndex?.()',
   'class Raft { readIndex; state = { readIndex: 0 } }',
+  'class Raft { commit = 0; status() { return { readIndex: this.commit } } }',
+  'const readIndex = log.length; reads.push({ readIndex })',
   'raft = { readIndex: void 0 }; raft.readIndex = undefined',
 ])('a mention of a function does not implement it: %s', (code) => {
   expect(listMissing(code)).toEqual(['E3']);
@@ -30,6 +32,7 @@ test.each([
   'raft = { [`readIndex`]: read }',
   'raft.readIndex ??= read',
   'raft["readIndex"] = read',
+  'stats = { read: 0 }; function read() {} raft = { readIndex: read }',
   'function readIndex() {}',
   'var readIndex = () => {}',
   'const KEY = "readIndex"; raft = { [KEY]: read }',
