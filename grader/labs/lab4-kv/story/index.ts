@@ -20,6 +20,7 @@ export { historyRules } from '../rules/history/history-rules.ts';
 export { raftRulesMonitor, raftRuleTexts } from '../rules/log/raft-rules.ts';
 export { isValue, kvResultForms } from '../rules/wire/result-forms.ts';
 export { ruleTexts as kvRuleTexts } from '../rules/rule-texts.ts';
+export { RegistrationRetries } from '../rules/sessions/registration-retries.ts';
 export { sessionRules } from '../rules/sessions/session-rules.ts';
 export { wireMonitor } from '../rules/wire/wire-rules.ts';
 export { createRaftWatcher } from './boot.ts';

@@ -122,7 +122,7 @@ class EvictionRule extends RulesWithFacts<Context, RunFacts> {
         if (client !== but) (this.#isNewerThan(index, client) ? newer : older).add(client);
     }
     // Either count alone can be too low: a command can encode registrations in any way, and a
-    // server can propose the same request twice.
+    // server can open a session that no client asked for.
     const received = this.received.countFrom(firstIndex, [but, ...older]);
     return older.size + Math.max(newer.size, registrations, received);
   }

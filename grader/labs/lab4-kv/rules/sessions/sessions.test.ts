@@ -234,6 +234,29 @@ describe('keeps-recent-sessions', () => {
       expect(retry(register(afterOthers(0), 18, ending))).toEqual(['keeps-recent-sessions']);
     });
 
+    function propose(run: HandWrittenKvRun, index: number, count: number): void {
+      const command = encode(Array.from({ length: count }, () => 'register'));
+      run.probe('n2', 'proposed', { command, n: index, where: { index, term: 1 } }).apply(command);
+    }
+
+    test('counts those that are proposed twice', () => {
+      const [enough, tooFew] = [10, 9].map((count) => {
+        const run = register(afterOthers(0), count, 'no reply');
+        propose(run.wait(100), 3, count);
+        return retry(run);
+      });
+      expect([enough, tooFew]).toEqual([[], ['keeps-recent-sessions']]);
+    });
+
+    test('counts those that are proposed after the reply unknown', () => {
+      const run = new HandWrittenKvRun();
+      for (let i = 0; i < 19; i++)
+        run.reply(run.deliver(run.send('c2', 'n2', 'RegisterClient', {})), UNKNOWN);
+      run.complete('c1', put('v0.', 'y'), null, 'a 1');
+      propose(run, 2, 19);
+      expect(retry(run)).toEqual([]);
+    });
+
     test.each(ENDINGS.slice(0, 3))('ignores earlier ones that ended with %s', (ending) => {
       const run = register(new HandWrittenKvRun().apply(null), 20, ending);
       run.complete('c1', put('v0.', 'y'), null, 'a 1');

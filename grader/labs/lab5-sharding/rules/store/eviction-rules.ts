@@ -3,7 +3,7 @@
  * checking a shard once it has had more than 20 clients.
  */
 import type { EventOf, Millis, RpcMessage } from '#harness';
-import { formatOperation, parseClientRequest } from '#kit/lab4';
+import { formatOperation, parseClientRequest, RegistrationRetries } from '#kit/lab4';
 import type { Operation } from '#lab4';
 import { shardOf, type Shard } from '../../../../../labs/lab5-sharding/types.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
@@ -21,6 +21,7 @@ export const evictionRules = {
     const rule = new EvictionRule(context, facts);
     return {
       onEvent(event) {
+        rule.retries.observe(event);
         if (event.type === 'deliver') rule.recordRequest(event);
         if (event.type === 'send') rule.checkReply(event);
       },
@@ -42,6 +43,7 @@ type SessionUse = {
 };
 
 class EvictionRule extends RulesWithFacts<Context, RunFacts> {
+  readonly retries = new RegistrationRetries();
   /** Keyed by delivery ID. */
   readonly #uses = new Map<number, SessionUse>();
 
@@ -74,8 +76,10 @@ class EvictionRule extends RulesWithFacts<Context, RunFacts> {
     const uses = [...this.#uses.values()].filter((one) => one.shard === shard);
     const registered = uses.find((one) => one.clientId === clientId && !one.operation)?.received;
     if (!registered || !operation) return;
-    const later = uses.filter((one) => one.clientId !== clientId && one.endedAt >= registered.at);
-    const { size } = new Set(later.map((one) => one.clientId ?? one));
+    const later = uses.filter((one) => one.endedAt >= registered.at);
+    const others = later.filter((one) => one.clientId !== clientId);
+    const retries = later.reduce((sum, one) => sum + this.retries.count(one.received.delivery), 0);
+    const size = new Set(others.map((one) => one.clientId ?? one)).size + retries;
     if (size >= MIN_KEPT_SESSIONS) return;
     const text =
       `${event.node} replied session-expired to client ${clientId}, but shard ${shard} has used ` +

@@ -72,10 +72,12 @@ describe('refused-is-final', () => {
 
 describe('keeps-sessions', () => {
   /** Registers this many clients, then replies session-expired to the first one's first call. */
-  function expireAfter(registrations: number): readonly string[] {
+  function expireAfter(registrations: number, proposalDelays = [0]): readonly string[] {
     const run = startServing();
     for (let i = 1; i <= registrations; i++) {
       const register = run.deliver(run.send('c1', 'g1', 'RegisterClient', { shard: 0 }));
+      for (const ms of proposalDelays)
+        run.wait(ms).probe('g1', 'proposed', { command: i, n: i, where: { index: i, term: 1 } });
       run.reply(register, { status: 'ok', clientId: `a${i}` });
     }
     const request = run.request('c1', 'g1', get('a'), 'a1 1');
@@ -85,6 +87,12 @@ describe('keeps-sessions', () => {
   test('a shard may evict one of 21 sessions, but not one of 20', () => {
     expect(expireAfter(20)).toEqual(['keeps-sessions', 'keeps-recent-sessions']);
     expect(expireAfter(21)).toEqual([]);
+  });
+
+  test('a server that retries a registration may open a session each time', () => {
+    expect(expireAfter(11, [0, 100])).toEqual([]);
+    expect(expireAfter(10, [0, 100])).toEqual(['keeps-sessions', 'keeps-recent-sessions']);
+    expect(expireAfter(11, [0, 1])).toEqual(['keeps-sessions', 'keeps-recent-sessions']);
   });
 
   test('a client ID that was never assigned may get session-expired', () => {

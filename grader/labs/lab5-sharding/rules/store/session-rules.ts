@@ -1,6 +1,11 @@
 /** Checks that sessions migrate with their shard, and that client IDs are unique within a shard. */
 import type { EventOf, Plain, RpcMessage } from '#harness';
-import { formatOperation, parseClientReply, parseClientRequest } from '#kit/lab4';
+import {
+  formatOperation,
+  parseClientReply,
+  parseClientRequest,
+  RegistrationRetries,
+} from '#kit/lab4';
 import type { ClientRequestArgs } from '#lab4';
 import { shardOf, type Shard } from '../../../../../labs/lab5-sharding/types.ts';
 import { cite, formatMs, isFields } from '../../../../kit/values.ts';
@@ -18,6 +23,7 @@ export const sessionRules = {
     const rule = new SessionRule(context, facts);
     return {
       onEvent(event) {
+        rule.retries.observe(event);
         if (event.type === 'deliver') rule.recordRequest(event);
         if (event.type === 'send') rule.observeReply(event);
       },
@@ -31,22 +37,23 @@ export const MIN_KEPT_SESSIONS = 20;
 type Registration = { readonly call: number; readonly proof: Evidence };
 
 class SessionRule extends RulesWithFacts<Context, RunFacts> {
+  readonly retries = new RegistrationRetries();
   /** The shard of each registration, and the arguments of each client request, by call number. */
   readonly #registering = new Map<number, Shard>();
   readonly #requests = new Map<number, ClientRequestArgs>();
-  /** An upper bound on each shard's sessions: every delivered registration may have opened one. */
-  readonly #opened = new Map<Shard, number>();
+  /** The delivery IDs of each shard's registrations. Each may have opened a session. */
+  readonly #deliveries = new Map<Shard, readonly number[]>();
   /** The registration that received each client ID, keyed by shard and ID. */
   readonly #names = new Map<string, Registration>();
 
-  recordRequest({ node, message }: EventOf<'deliver'>): void {
+  recordRequest({ node, message, delivery }: EventOf<'deliver'>): void {
     if (this.facts.groupOf(node) === undefined) return;
     const request = parseClientRequest(message);
     if (request) this.#requests.set(request.call, request.args);
     const shard = parseRegistration(message);
     if (shard === undefined) return;
     this.#registering.set((message as RpcMessage).call, shard);
-    this.#opened.set(shard, (this.#opened.get(shard) ?? 0) + 1);
+    this.#deliveries.set(shard, [...(this.#deliveries.get(shard) ?? []), delivery]);
   }
 
   /**
@@ -77,10 +84,12 @@ class SessionRule extends RulesWithFacts<Context, RunFacts> {
     if (parseClientReply(message)?.reply.status !== 'session-expired') return;
     const owner = shardOf(operation.key);
     const isKnown = this.#names.has(`${owner} ${session.clientId}`);
-    if (!isKnown || (this.#opened.get(owner) ?? 0) > MIN_KEPT_SESSIONS) return;
+    const deliveries = this.#deliveries.get(owner) ?? [];
+    const opened = deliveries.reduce((sum, id) => sum + 1 + this.retries.count(id), 0);
+    if (!isKnown || opened > MIN_KEPT_SESSIONS) return;
     const text =
       `${node} replied session-expired to client ${session.clientId}. Shard ${owner} has had at ` +
-      `most ${this.#opened.get(owner)} sessions, and must keep the last ${MIN_KEPT_SESSIONS}.`;
+      `most ${opened} sessions, and must keep the last ${MIN_KEPT_SESSIONS}.`;
     this.report('keeps-sessions', node, text, [
       cite(event, `replies session-expired to ${formatOperation(operation)}`),
     ]);
