@@ -106,8 +106,11 @@ export type BankOptions = {
   readonly putPayment: PutPayment;
   /** How long `begin` takes, in ms. */
   readonly think: Millis;
-  /** Called after each step, with the call, the returned value and the new number of entries. */
-  readonly stepped?: (memo: string, value: Plain, receipts: number) => void;
+  /**
+   * Called after each step, with the call, the returned value and the new number of entries. If the
+   * step added an entry, `previous` is the memo of the entry before it.
+   */
+  readonly stepped?: (memo: string, value: Plain, receipts: number, previous?: string) => void;
 };
 
 /** Creates the bank service. It is stateless: all of the bank's data is in the ledger. */
@@ -121,7 +124,9 @@ export function createBank({ sleep, putPayment, think, stepped }: BankOptions): 
       if (think > 0) await sleep(think);
       return (books) => {
         const result = step(books);
-        stepped?.(memo, result.value, result.books.receipts);
+        const { receipts } = result.books;
+        const previous = receipts > books.receipts ? books.lastPage.at(-1)?.memo : undefined;
+        stepped?.(memo, result.value, receipts, previous);
         return result;
       };
     },

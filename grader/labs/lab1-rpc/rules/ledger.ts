@@ -160,7 +160,7 @@ export class BankLedger {
     const { receipts, lastPage } = books;
     const known = this.entries.length;
     const skipped = this.#writes
-      .findSkipped(books, known, (memo) => this.hasEntry(memo))
+      .findSkipped(books, known)
       .map((write) => ({ ...write, method: this.callOf(write.memo)?.method ?? 'call' }));
     const listed = known === receipts ? [] : lastPage.slice(Math.min(0, known - receipts));
     const fresh = [...skipped, ...listed];

@@ -10,47 +10,34 @@ type Write = { readonly memo: string; readonly receipt: number };
  */
 export class WriteHistory {
   #life = 0;
-  #writes: Write[] = [];
+  #writes: (Write & { readonly previous: string })[] = [];
 
   record({ name, life, data }: EventOf<'probe'>): void {
     if (name !== 'step' || !isFields(data)) return;
     if (life !== this.#life) [this.#life, this.#writes] = [life, []];
-    const { memo, value, receipts } = data;
-    const isRead = isFields(value) && Object.keys(value).join() === 'balance';
-    if (typeof memo === 'string' && !isRead) this.#writes.push({ memo, receipt: Number(receipts) });
+    const { memo, receipts, previous } = data;
+    if (typeof memo === 'string' && typeof previous === 'string')
+      this.#writes.push({ memo, receipt: Number(receipts), previous });
   }
 
   /**
    * Returns the writes between receipt `known` and the start of `lastPage`, oldest first.
    *
-   * A server may run a step and discard the result, so several writes can share a receipt. Working
-   * backward, we take the last one that ran before the next entry, preferring a call that has no
-   * other entry.
+   * A server may run a step and discard the result, so several writes can share a receipt. Each
+   * write names the entry that it followed, so we follow those links back from the newest entry.
    */
-  findSkipped(
-    { receipts, lastPage }: Books,
-    known: number,
-    isSaved: (memo: string) => boolean,
-  ): Write[] {
+  findSkipped({ receipts, lastPage }: Books, known: number): Write[] {
     const lastSkipped = receipts - lastPage.length;
     if (lastSkipped <= known) return [];
     const skipped: Write[] = [];
-    const used = new Set<string>();
-    let end = this.#writes.length;
-    for (let receipt = receipts; receipt > known; receipt--) {
-      const find = (fits: (memo: string) => boolean): number =>
-        this.#writes.findLastIndex(
-          (one, i) => i < end && one.receipt === receipt && fits(one.memo),
-        );
-      const listed = lastPage[receipt - lastSkipped - 1];
-      const best = find((memo) =>
-        listed ? memo === listed.memo : !used.has(memo) && !isSaved(memo),
-      );
-      end = best >= 0 ? best : find(() => true);
-      const write = this.#writes[end];
-      if (!write) break;
-      used.add(write.memo);
-      if (!listed) skipped.push(write);
+    let [receipt, memo] = [receipts, lastPage.at(-1)?.memo];
+    for (const write of this.#writes.toReversed()) {
+      if (write.receipt !== receipt || write.memo !== memo) continue;
+      const listed = lastPage[receipt - lastSkipped - 2];
+      if (listed && listed.memo !== write.previous) continue;
+      [receipt, memo] = [receipt - 1, write.previous];
+      if (receipt <= known) break;
+      if (!listed) skipped.push({ memo, receipt });
     }
     return skipped.toReversed();
   }

@@ -12,8 +12,14 @@ export function createBankBoot(program: NodeProgram, role: Plain): BootNode {
     Object.freeze({
       ...options,
       ...(options.keys && { keys: Object.freeze({ ...options.keys }) }),
-      stepped: Object.freeze((memo: string, value: Plain, receipts: number) =>
-        life.probe('step', { memo, value, receipts, think: options.think ?? 0 }),
+      stepped: Object.freeze((memo: string, value: Plain, receipts: number, previous?: string) =>
+        life.probe('step', {
+          memo,
+          value,
+          receipts,
+          think: options.think ?? 0,
+          previous: previous ?? null,
+        }),
       ),
     }),
   );

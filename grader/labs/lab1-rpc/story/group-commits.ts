@@ -19,7 +19,7 @@ export class GroupCommits {
     // The rules report a malformed ledger.
     if (!books || !Array.isArray(books.lastPage) || !Number.isInteger(books.receipts)) return;
     const bank = this.#bank(event.node);
-    const skipped = bank.writes.findSkipped(books, bank.receipts, (memo) => bank.memos.has(memo));
+    const skipped = bank.writes.findSkipped(books, bank.receipts);
     for (const { memo } of skipped) bank.memos.add(memo);
     bank.receipts = books.receipts;
   }

@@ -21,7 +21,8 @@ function startCalls(): HandWrittenBankRun {
 
 function deposit(run: HandWrittenBankRun, memo: string, before: Books): Books {
   const books = run.booksAfterDeposit(memo, before);
-  run.runStep(memo, { receipt: books.receipts, balance: books.receipts * 10 }, books.receipts);
+  const value = { receipt: books.receipts, balance: books.receipts * 10 };
+  run.runStep(memo, value, books.receipts, 0, before.lastPage.at(-1)?.memo);
   return books;
 }
 
@@ -34,7 +35,9 @@ test('reads and discarded steps are not mistaken for entries of a large save', (
   let { books } = run;
   for (const memo of MEMOS) {
     deposit(run, memo, run.books);
+    const before = books;
     books = deposit(run, memo, books);
+    deposit(run, 'never saved', before);
     run.runStep('read', { balance: 0 }, books.receipts);
   }
   depositAll(run, MEMOS.slice(0, 5).toReversed());
