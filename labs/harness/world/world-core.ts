@@ -30,7 +30,7 @@ export class WorldCore {
   readonly disk: DiskDials;
   /** Whether simultaneous events run in random order rather than as scheduled. */
   readonly hasRandomOrder: boolean;
-  readonly limits: { readonly time: Millis; readonly events: number };
+  readonly limits: { readonly time: Millis; events: number };
   readonly openCalls = new OpenCalls();
   deliveryCount = 0;
   callCount = 0;

@@ -20,6 +20,11 @@ export class World extends WorldCore {
   readonly network: Network;
   readonly #nodes = new Nodes(this, () => this.network);
   readonly #faults: FaultScheduler;
+  readonly #eventBudget = this.limits.events;
+  readonly #kernelLimits = {
+    until: Math.round(this.limits.time * MICROS_PER_MS),
+    events: this.limits.events,
+  };
   readonly #scenarioRunner: ScenarioRunner;
 
   constructor(options: WorldOptions) {
@@ -168,6 +173,12 @@ export class World extends WorldCore {
     this.emit({ at: this.now(), type: 'note', text });
   }
 
+  /** @internal Raises the event limit, so that the events so far no longer count toward it. */
+  renewEventLimit(): void {
+    this.limits.events = this.kernel.eventCount + this.#eventBudget;
+    this.#kernelLimits.events = this.limits.events;
+  }
+
   /** Ends the run normally after the current event. */
   finish(): void {
     this.recorder?.recordAction({ do: 'finish' });
@@ -185,10 +196,7 @@ export class World extends WorldCore {
 
   /** Runs the events that are already scheduled, without a scenario. Used for replay. */
   async runScheduled(): Promise<RunEnd> {
-    const end = await this.kernel.run({
-      until: Math.round(this.limits.time * MICROS_PER_MS),
-      events: this.limits.events,
-    });
+    const end = await this.kernel.run(this.#kernelLimits);
     return {
       end,
       at: this.now(),

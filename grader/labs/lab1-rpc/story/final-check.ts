@@ -34,15 +34,15 @@ export async function runFinalCheck(story: BankStory, scenario: Scenario): Promi
   // that doesn't retry yet could miss it, so wait for those calls first.
   if (hasSlowBank || step < 'A3') {
     await story.waitForCalls();
-    if (hasSlowBank) return warnSkipped(story, `a bank's think time exceeds ${MAX_THINK} ms`);
+    if (hasSlowBank) return story.markUnfinished(`a bank's think time exceeds ${MAX_THINK} ms`);
     if (story.openCalls.size > 0)
-      return warnSkipped(story, "a call is still pending, and retries aren't required before A3");
+      return story.markUnfinished("a call is still pending, and retries aren't required before A3");
   }
   story.note('Final check: all faults end, and the clients write and then read every account.');
   story.nemesis.stop();
   await story.waitForCalls(DEADLINE);
   const routes = listRoutes(story);
-  if (routes.length === 0) warnSkipped(story, 'no running client can reach a running bank');
+  if (routes.length === 0) story.markUnfinished('no running client can reach a running bank');
   // Make these calls before restarting any node, since a restart could hide a hang.
   for (const route of routes) await completeCall(story, route, DEPOSIT);
   const hadFaults = await injectLateFaults(story, scenario);
@@ -50,10 +50,6 @@ export async function runFinalCheck(story: BankStory, scenario: Scenario): Promi
   for (const route of new Map(routes.map((one) => [one.to, one])).values())
     for (const call of listReads(story, route.to)) await completeCall(story, route, call);
   if (hadFaults) for (const route of routes) await completeCall(story, route, DEPOSIT);
-}
-
-function warnSkipped(story: BankStory, reason: string): void {
-  story.warnings.add(`The final check was skipped: ${reason}.`);
 }
 
 /** A node is down during the final check only if the scenario crashed it permanently. */

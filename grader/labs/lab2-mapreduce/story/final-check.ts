@@ -17,10 +17,9 @@ export async function runFinalCheck(story: MapReduceStory): Promise<void> {
   story.nemesis.stop();
   const isUp = (id: string): boolean => Boolean(story.world.nodes.get(id)?.life);
   // The scenario started no job, or permanently crashed the nodes that the job needs.
-  if (!isUp(COORDINATOR) || !story.workers.some(isUp)) {
-    story.warnings.add('The final check was skipped: it needs a running coordinator and worker.');
-    return;
-  }
-  await story.until(() => story.isDoneSinceRestart, MAX_WAIT);
+  if (!isUp(COORDINATOR) || !story.workers.some(isUp))
+    return story.markUnfinished('it needs a running coordinator and worker');
+  if (!(await story.until(() => story.isDoneSinceRestart, MAX_WAIT)))
+    story.markUnfinished("the job didn't end");
   await story.sleep(AFTERMATH);
 }

@@ -4,6 +4,7 @@
  */
 import type { Millis, NodeId } from '#harness';
 import type { Key, Operation } from '../../../../labs/lab4-kv/types.ts';
+import { MAX_REPLICA_STALL } from '../rules/progress/catch-up-rule.ts';
 import { MAX_UNKNOWN_CALLS } from '../rules/progress/recovery-rules.ts';
 import { MAX_REPLY_TIME, type KvStory } from './kv-story.ts';
 import { unlessCrashed, varyOperation } from './wide-traffic.ts';
@@ -65,7 +66,7 @@ export async function askUntilAnswered(
     }
     await story.sleep(pause);
   }
-  story.warnings.add('The final check was cut short, because a fault was still active.');
+  story.markUnfinished('no server executed its request');
   return false;
 }
 
@@ -131,27 +132,31 @@ export async function checkStore(story: KvStory, check: StoreCheck): Promise<voi
   if (!(await readKeys(story, [newKey], check))) return;
   await story.waitForCalls();
   await story.waitForReplies();
-  await compareReplicas(story, [listServers()]);
+  await requireCatchUp(story, listServers(), newKey);
+  await story.compareCopies();
 }
 
 /**
- * Waits for the servers to catch up, then compares their data. `replicas-agree` can only compare
- * servers that have applied the same entries. A server that stays behind only causes a warning,
- * because delivering entries to `apply` is Raft's job and is graded in Lab 3.
+ * Waits for a group's servers to catch up, because `replicas-agree` only compares servers that have
+ * applied the same entries. While one is behind, reads `key` from all of them, so that
+ * `replicas-catch-up` can tell a stuck server from a slow one.
+ * @param key a key that the group serves, or undefined if it has no data to compare
  */
-export async function compareReplicas(
+export async function requireCatchUp(
   story: KvStory,
-  groups: readonly (readonly NodeId[])[],
+  servers: readonly NodeId[],
+  key: Key | undefined,
 ): Promise<void> {
-  for (const servers of groups) {
-    if (await waitForCatchUp(story, servers)) continue;
-    const [last] = servers
-      .filter((id) => story.isUp(id))
-      .toSorted((a, b) => story.lastApplied(a) - story.lastApplied(b));
-    story.warnings.add(
-      `The final check couldn't compare ${last} with the other replicas, because its Raft was ` +
-        `still behind after ${MAX_CATCH_UP_TIME} ms.`,
-    );
+  const index = Math.max(...servers.map((id) => story.lastApplied(id)));
+  const deadline = story.now() + 3 * MAX_REPLICA_STALL;
+  while (!(await waitForCatchUp(story, servers)) && key !== undefined) {
+    const running = servers.filter((id) => story.isUp(id));
+    const behind = running.find((id) => story.lastApplied(id) < index);
+    if (behind === undefined) return;
+    const hasFault = story.world.faultsInForce.some(({ kind }) => kind !== 'crash');
+    if (hasFault || story.now() > deadline)
+      return story.markUnfinished(`${behind} didn't catch up with the other replicas`);
+    for (const id of running)
+      await story.ask(findClient(story), id, { op: 'get', key }, MAX_REPLY_TIME);
   }
-  await story.compareCopies();
 }

@@ -29,7 +29,8 @@ export {
   watchRecovery,
   type FindOwners,
 } from '../rules/progress/recovery-rules.ts';
-export { askUntilAnswered, compareReplicas, endFaults, putUntilAnswered } from './check-store.ts';
+export { CatchUpRule } from '../rules/progress/catch-up-rule.ts';
+export { askUntilAnswered, endFaults, putUntilAnswered, requireCatchUp } from './check-store.ts';
 export { deliverLateRequests, keepLateRequests, varyClusterSize, varyRecovery } from './setup.ts';
 export { StoreClient } from './crash-test-client.ts';
 export { createClientView } from './client-view.ts';

@@ -5,10 +5,10 @@
 import type { Millis, NodeId } from '#harness';
 import {
   askUntilAnswered,
-  compareReplicas,
   deliverLateRequests,
   endFaults,
   putUntilAnswered,
+  requireCatchUp,
   varyOperation,
   varyRecovery,
 } from '#kit/lab4';
@@ -30,11 +30,6 @@ const createKey = (shard: Shard): Key => `${'abcdefgh'.charAt(shard)}-final`;
 
 export const runFinalCheck = (story: ShardStory, scenario: Scenario): Promise<void> =>
   new FinalCheck(story, scenario).run();
-
-async function callUntilAnswered(call: () => Promise<{ status: string }>): Promise<boolean> {
-  for (let i = 0; i < MAX_CALLS; i++) if ((await call()).status === 'ok') return true;
-  return false;
-}
 
 class FinalCheck {
   readonly #story: ShardStory;
@@ -76,7 +71,8 @@ class FinalCheck {
     const story = this.#story;
     const shards = this.#step >= 'B3' && story.serverIds.length > 0 ? ALL_SHARDS : [];
     const hasArrived = (shard: Shard): boolean => !story.map.findOpenMove(shard);
-    await story.until(() => !story.isChanging && shards.every(hasArrived), MAX_WAIT);
+    if (!(await story.until(() => !story.isChanging && shards.every(hasArrived), MAX_WAIT)))
+      story.markUnfinished("a migration didn't end");
   }
 
   /** Has each controller move a shard to the next group. */
@@ -134,7 +130,7 @@ class FinalCheck {
         const ownKey = createKey(shardOf(key));
         if (!isServed(ownKey)) continue;
         written.add(ownKey);
-        await callUntilAnswered(() =>
+        await this.#callUntilAnswered(() =>
           story.hasTransactions && this.#step >= 'D1'
             ? replaceKeys(story, client, [ownKey], [null], { clerk })
             : story.call(client, varyOperation(story, ownKey, null, i), { clerk }),
@@ -172,12 +168,18 @@ class FinalCheck {
   #read(key: Key): Promise<boolean> {
     const story = this.#story;
     const [client = ''] = this.#listClients();
-    if (story.hasTransactions) return callUntilAnswered(() => story.get(client, { key }));
+    if (story.hasTransactions) return this.#callUntilAnswered(() => story.get(client, { key }));
     return askUntilAnswered(
       story,
       () => this.#listServers(key),
       () => ({ op: 'get', key }),
     );
+  }
+
+  async #callUntilAnswered(call: () => Promise<{ status: string }>): Promise<boolean> {
+    for (let i = 0; i < MAX_CALLS; i++) if ((await call()).status === 'ok') return true;
+    this.#story.markUnfinished('a clerk never completed its call');
+    return false;
   }
 
   #listClients(): readonly NodeId[] {
@@ -197,9 +199,13 @@ class FinalCheck {
 
   async #compareReplicas(): Promise<void> {
     const story = this.#story;
-    const groups = Object.values(story.serversOf(story.groupIds));
+    const groups = Object.entries(story.serversOf(story.groupIds));
     // Single servers have no replicas to compare, but step B1 checks that `peek` works.
-    if (this.#step > 'B1' && groups.every(({ length }) => length === 1)) return;
-    await compareReplicas(story, groups);
+    if (this.#step > 'B1' && groups.every(([, servers]) => servers.length === 1)) return;
+    for (const [group, servers] of groups) {
+      const key = ALL_SHARDS.map(createKey).find((one) => this.#findOwner(shardOf(one)) === group);
+      await requireCatchUp(story, servers, key);
+    }
+    await story.compareCopies();
   }
 }

@@ -44,6 +44,8 @@ class FinalClient {
   /** Reads a key. Consensus has no `get`, so it proposes a new value to learn the decision. */
   async read(key: Key, node: NodeId = this.#nextServer()): Promise<void> {
     const story = this.#story;
+    // Otherwise, a correct program with slow calls and frequent heartbeats could run out of events.
+    story.world.renewEventLimit();
     const isConsensus = story.workload === 'consensus';
     const call = isConsensus ? story.propose(node, key, this.#nextValue()) : story.get(node, key);
     this.#lastRead.set(key, await call);
@@ -51,17 +53,8 @@ class FinalClient {
 
   async readEveryKey(): Promise<void> {
     const story = this.#story;
-    const { kernel, limits } = story.world;
-    // Use at most half of the remaining events, or a correct program with slow calls and frequent
-    // heartbeats could hit the event limit.
-    const lastEvent = (kernel.eventCount + limits.events) / 2;
-    for (const [key, { isUnread }] of new Map(story.keys)) {
-      if (kernel.eventCount > lastEvent) {
-        story.warnings.add('The final check skipped some keys to stay within `limits.events`.');
-        return;
-      }
+    for (const [key, { isUnread }] of new Map(story.keys))
       if (isUnread || story.callCount < MAX_CALLS) await this.read(key);
-    }
   }
 
   async write(key: Key, node: NodeId): Promise<void> {
@@ -121,10 +114,8 @@ export async function runFinalCheck(story: ProjectStory, { shape }: Scenario): P
   if (story.servers.length === 0) return;
   story.note('The final check begins.');
   story.nemesis.stop();
-  if (isBeyondClaim(story)) {
-    story.warnings.add('The final check was skipped: permanent faults exceed the claim.');
-    return;
-  }
+  if (isBeyondClaim(story)) return story.markUnfinished('permanent faults exceed the claim');
+  story.world.renewEventLimit();
   const partition = endsWithBareMajority(story) ? removeMinority(story) : undefined;
   if (shape === 'swarm' && endsOnSlowNetwork(story)) story.world.setDials(SLOW_NETWORK);
   const servers = partition?.core ?? listRunning(story);

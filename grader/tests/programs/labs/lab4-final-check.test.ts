@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { runClerks, type KvStory } from '#kit/lab4';
+import { defineScenario, kit, runClerks, type KvStory } from '#kit/lab4';
 import { solutionEntry } from '../../../engine/paths.ts';
-import { findLab, recordScenario, runScenario } from '../../../labs/run-scenario.ts';
+import { runOnce } from '../../../engine/run/run.ts';
+import { findLab, loadProgram, runScenario } from '../../../labs/run-scenario.ts';
 
 const ENDINGS: Record<string, (story: KvStory) => unknown> = {
   'no clients': () => {},
@@ -31,15 +32,26 @@ test.each(Object.keys(ENDINGS))("Lab 4's final check works after %s", async (tit
   expect(lastPeek).toMatchObject({ args: ['final'] });
 });
 
-test("Lab 4's final check warns about a replica that it can't compare", async () => {
-  const run = async (story: KvStory): Promise<void> => {
-    story.startServers(3);
-    story.world.beginFault({ kind: 'isolate', node: 'n2' });
-  };
-  const options = { lab: 'lab4', entry: solutionEntry(findLab('lab4')) };
-  const result = await recordScenario({ title: '', steps: ['A3'], finalCheck: true, run }, options);
-  expect(result.run).toMatchObject({
-    verdict: 'pass',
-    warnings: [expect.stringContaining("couldn't compare n2")],
+async function runWithIsolatedReplica(options = {}) {
+  const scenario = defineScenario({
+    ...options,
+    title: 'A replica stays isolated.',
+    steps: ['A3'],
+    points: 1,
+    shape: 'story',
+    witnesses: {},
+    async run(story) {
+      story.startServers(3);
+      story.world.beginFault({ kind: 'isolate', node: 'n2' });
+    },
   });
+  const lab = findLab('lab4');
+  return runOnce({ kit, scenario, program: await loadProgram(solutionEntry(lab), lab), seed: '1' });
+}
+
+test('an unfinished check is an error in built-in scenarios, and a warning in others', async () => {
+  const error = "The final check couldn't finish: n2 didn't catch up with the other replicas.";
+  expect(await runWithIsolatedReplica()).toMatchObject({ verdict: 'broken', error });
+  const custom = await runWithIsolatedReplica({ finalCheck: true });
+  expect(custom).toMatchObject({ verdict: 'pass', warnings: [error] });
 });

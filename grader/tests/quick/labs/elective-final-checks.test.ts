@@ -84,10 +84,7 @@ describe('lab7', () => {
     expect(answers.map(({ method }) => method)).toContain('put');
   });
 
-  test.each([
-    [5, true],
-    [100, false],
-  ])('past half of the event limit, all of %i keys are read: %s', async (keys, readsAll) => {
+  test.each([5, 100])('close to the event limit, all of %i keys are read', async (keys) => {
     async function run(story: ProjectStory): Promise<void> {
       await startFive(story);
       for (let i = 0; story.world.kernel.eventCount < 3000; i++)
@@ -96,8 +93,8 @@ describe('lab7', () => {
     const { answers, warnings } = await runTest('lab7', { run, limits: { events: 4000 } });
     const found = new Set(answers.map(({ value }) => value));
     const written = Array.from({ length: keys }, (_, i) => `v${i}`);
-    expect(written.every((value) => found.has(value))).toBe(readsAll);
-    expect(warnings).toEqual(readsAll ? undefined : [expect.stringContaining('skipped some keys')]);
+    expect(written.every((value) => found.has(value))).toBe(true);
+    expect(warnings).toBeUndefined();
   });
 
   test("a dead majority is the scenario's problem, not the program's", async () => {
@@ -105,6 +102,6 @@ describe('lab7', () => {
       await startFive(story);
       for (const node of story.servers.slice(2)) story.kill(node);
     }
-    expect((await runTest('lab7', { run })).warnings).toEqual([expect.stringContaining('skipped')]);
+    expect((await runTest('lab7', { run })).warnings).toEqual([expect.stringContaining('claim')]);
   });
 });

@@ -12,7 +12,7 @@ import { formatKey, formatOperation } from '../../story/labels.ts';
 import { parseClientReply } from '../../story/wire.ts';
 import type { RuleContext } from '../rule-texts.ts';
 
-export const RECOVERY_RULES = ['store-recovers', 'clerk-recovers'] as const;
+export const RECOVERY_RULES = ['store-recovers', 'clerk-recovers', 'replicas-catch-up'] as const;
 type Context = RuleContext<typeof RECOVERY_RULES>;
 
 /**

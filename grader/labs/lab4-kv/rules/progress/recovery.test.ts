@@ -43,6 +43,37 @@ describe('store-recovers', () => {
   });
 });
 
+describe('replicas-catch-up', () => {
+  const apply = (run: HandWrittenKvRun, node: string, index: number): HandWrittenKvRun =>
+    run.probe(node, 'apply', { index, command: null });
+
+  /** Leaves n3 two entries behind, and reads from `asked` before and after `meanwhile`. */
+  function findStuck(meanwhile: (run: HandWrittenKvRun) => void, asked = ['n3', 'n1']): string[] {
+    const run = new HandWrittenKvRun();
+    for (const id of ['n1', 'n2']) apply(apply(run, id, 1), id, 2);
+    const read = (): void => {
+      for (const id of asked) run.end(run.ask('c1', id, get()), id === 'n1' ? ok(null) : REFUSED);
+    };
+    read();
+    meanwhile(run);
+    read();
+    return run.violations
+      .filter(({ rule }) => rule === 'replicas-catch-up')
+      .map(({ node }) => node);
+  }
+
+  test('blames a server that applies nothing for two minutes', () => {
+    expect(findStuck((run) => run.wait(119_000))).toEqual([]);
+    expect(findStuck((run) => run.wait(121_000))).toEqual(['n3']);
+  });
+
+  test('allows a server that is slow, is isolated or has had no request', () => {
+    expect(findStuck((run) => apply(run.wait(100_000), 'n3', 1).wait(100_000))).toEqual([]);
+    expect(findStuck((run) => isolate(run, 'n3', minorityFaultId('n3')).wait(121_000))).toEqual([]);
+    expect(findStuck((run) => run.wait(121_000), ['n1'])).toEqual([]);
+  });
+});
+
 describe('clerk-recovers', () => {
   function expire(run: HandWrittenKvRun, id: string, delay = 0): HandWrittenKvRun {
     for (let i = 0; i < 20; i++) run.apply({ register: true });

@@ -1,6 +1,6 @@
-/** Applies Lab 4's `store-recovers` and `clerk-recovers` to the group that owns each shard. */
+/** Applies Lab 4's recovery rules to the group that owns each shard. */
 import type { Millis, Plain, TraceEvent } from '#harness';
-import { RECOVERY_RULES, watchRecovery, type FindOwners } from '#kit/lab4';
+import { CatchUpRule, RECOVERY_RULES, watchRecovery, type FindOwners } from '#kit/lab4';
 import type { Key } from '#lab4';
 import { shardOf, type Shard } from '../../../../../labs/lab5-sharding/types.ts';
 import { isChecked } from '../../../../kit/monitor.ts';
@@ -29,6 +29,7 @@ type Install = { readonly step: SentStep; readonly at: Millis; readonly isConfir
 class RecoveryRules extends RulesWithFacts<Context, RunFacts> {
   readonly #quiet = new ShardQuiet(this.facts, { needsMap: false });
   readonly #monitor = watchRecovery(this.context, (key) => this.#findOwners(key));
+  readonly #catchUp = new CatchUpRule(this.context, (key) => this.#findOwners(key));
   /** Each shard's newest install, unless the shard has been frozen since. */
   readonly #installs = new Map<Shard, Install>();
   #hasTransactions = false;
@@ -39,6 +40,7 @@ class RecoveryRules extends RulesWithFacts<Context, RunFacts> {
    */
   observe(event: TraceEvent): void {
     this.#quiet.observe(event);
+    this.#catchUp.observe(event);
     if (event.type === 'return' || event.type === 'crash' || event.type === 'fault')
       this.#monitor.observe(event);
     if (event.type !== 'invoke') return;
