@@ -49,9 +49,10 @@ async function runWithIsolatedReplica(options = {}) {
   return runOnce({ kit, scenario, program: await loadProgram(solutionEntry(lab), lab), seed: '1' });
 }
 
-test('an unfinished check is an error in built-in scenarios, and a warning in others', async () => {
-  const error = "The final check couldn't finish: n2 didn't catch up with the other replicas.";
-  expect(await runWithIsolatedReplica()).toMatchObject({ verdict: 'broken', error });
+test('an unfinished check fails a built-in scenario, and only warns in others', async () => {
+  const text = "The final check couldn't finish: n2 didn't catch up with the other replicas.";
+  const violation = { rule: 'run-ends', text };
+  expect(await runWithIsolatedReplica()).toMatchObject({ verdict: 'fail', violation });
   const custom = await runWithIsolatedReplica({ finalCheck: true });
-  expect(custom).toMatchObject({ verdict: 'pass', warnings: [error] });
+  expect(custom).toMatchObject({ verdict: 'pass', warnings: [text] });
 });

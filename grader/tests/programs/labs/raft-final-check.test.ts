@@ -63,3 +63,10 @@ test('an idle follower must catch up even where makes-progress is off, as in ste
   });
   expect(violation?.text).toMatch(/has applied nothing beyond entry 1/);
 });
+
+test('leaders that never last are still asked to replicate a command', async () => {
+  const { default: scenario } = await import('../../../labs/lab3-raft/scenarios/3b-back-up.ts');
+  const program = await loadProgram(findMutant('b29-steps-down-when-refused'), lab);
+  const { violation } = await runOnce({ kit, scenario, program, seed: 'w/3b-back-up/12' });
+  expect(violation?.rule).toBe('cluster-recovers');
+});
