@@ -70,3 +70,12 @@ test('leaders that never last are still asked to replicate a command', async () 
   const { violation } = await runOnce({ kit, scenario, program, seed: 'w/3b-back-up/12' });
   expect(violation?.rule).toBe('cluster-recovers');
 });
+
+test('the check goes on if a leader steps down at the instant of its heartbeat', async () => {
+  const { default: scenario } = await import('../../../labs/lab3-raft/scenarios/3d-swarm.ts');
+  const entry = path.join(gradingFolder(lab), 'variants/parts-a-to-d/hints-minus-one.ts');
+  const program = await loadProgram(entry, lab);
+  const run = await runOnce({ kit, scenario, program, seed: '1/3d-swarm/61/k60f814454c469326' });
+  expect(run.verdict).toBe('pass');
+  expect(run.at).toBeGreaterThan(1510); // The faults end at 1,500 ms.
+});
