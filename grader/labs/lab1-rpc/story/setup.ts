@@ -28,6 +28,8 @@ export function keepCopies(story: BankStory, scenario: Scenario): void {
   const dice = createDice(story.seed, 'late copies');
   let isWanted: boolean | undefined;
   let sent = 0;
+  // Before step C1, a bank may forget its replies in a crash, and then execute a duplicate again.
+  if (lastStepOf(scenario) < 'C1') story.on('crash', () => void story.lateCopies.splice(0));
   story.on('send', ({ node, to, number, forged }) => {
     isWanted ??= chooseLateFaults(story, scenario).repeatsMessages;
     if (!isWanted || forged || story.isEnding) return;

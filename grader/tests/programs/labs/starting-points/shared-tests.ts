@@ -11,6 +11,9 @@ import { findLab } from '../../../../labs/run-scenario.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 import { startingPoints } from '../starting-points.ts';
 
+/** Enough seeds to reach each option of the labs' `story.vary` calls. */
+const SETUP_SEEDS = 8;
+
 /**
  * Lists the grading targets from the start of a step's part through the step itself. If the step is
  * the first in its part, the previous part is included too.
@@ -59,6 +62,17 @@ export function testStartingPoints(labId: string): void {
       const earlier = computeLabStatus({ lab, rows: upToStep.filter((row) => !own.includes(row)) });
       expect(earlier.steps.filter(({ lastResult = 'pass' }) => lastResult !== 'pass')).toEqual([]);
       expect(computeLabStatus({ lab, rows: own }).next?.id).toBe(step);
+    });
+
+    /** Seed 1 has the simplest setup. The others must not require a later step either. */
+    test('passes the previous step with every setup', async () => {
+      const previous = targetsUpTo(lab, step).at(-2);
+      const id = previous?.step ?? previous?.part?.steps.at(-1)?.id;
+      const ids = rows.filter(({ steps }) => steps[0] === id).map((row) => row.id);
+      const failed = (await gradeOnly(ids, SETUP_SEEDS)).filter(
+        ({ verdict }) => verdict !== 'pass',
+      );
+      expect(failed.map((row) => row.id)).toEqual([]);
     });
 
     /**
