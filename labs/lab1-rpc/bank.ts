@@ -108,9 +108,9 @@ export type BankOptions = {
   readonly think: Millis;
   /**
    * Called after each step, with the call, the returned value and the new number of entries. If the
-   * step added an entry, `previous` is the memo of the entry before it.
+   * step pushed an old entry out of `lastPage`, `dropped` is that entry's memo.
    */
-  readonly stepped?: (memo: string, value: Plain, receipts: number, previous?: string) => void;
+  readonly stepped?: (memo: string, value: Plain, receipts: number, dropped?: string) => void;
 };
 
 /** Creates the bank service. It is stateless: all of the bank's data is in the ledger. */
@@ -125,8 +125,8 @@ export function createBank({ sleep, putPayment, think, stepped }: BankOptions): 
       return (books) => {
         const result = step(books);
         const { receipts } = result.books;
-        const previous = receipts > books.receipts ? books.lastPage.at(-1)?.memo : undefined;
-        stepped?.(memo, result.value, receipts, previous);
+        const dropped = receipts > books.receipts ? books.lastPage.at(-PAGE)?.memo : undefined;
+        stepped?.(memo, result.value, receipts, dropped);
         return result;
       };
     },

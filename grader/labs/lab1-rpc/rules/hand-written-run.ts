@@ -144,8 +144,8 @@ export class HandWrittenBankRun extends HandWrittenRun {
 
   // ---- The disk and the bank ----
 
-  runStep(memo: string, value: Plain, receipts: number, think = 0, previous: Plain = null): this {
-    return this.probe(BANK, 'step', { memo, value, receipts, think, previous });
+  runStep(memo: string, value: Plain, receipts: number, think = 0, dropped: Plain = null): this {
+    return this.probe(BANK, 'step', { memo, value, receipts, think, dropped });
   }
 
   /** Returns the ledger after a deposit of 10 into alice's account. */

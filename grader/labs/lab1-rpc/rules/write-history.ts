@@ -10,34 +10,32 @@ type Write = { readonly memo: string; readonly receipt: number };
  */
 export class WriteHistory {
   #life = 0;
-  #writes: (Write & { readonly previous: string })[] = [];
+  #writes: (Write & { readonly dropped: string })[] = [];
 
   record({ name, life, data }: EventOf<'probe'>): void {
     if (name !== 'step' || !isFields(data)) return;
     if (life !== this.#life) [this.#life, this.#writes] = [life, []];
-    const { memo, receipts, previous } = data;
-    if (typeof memo === 'string' && typeof previous === 'string')
-      this.#writes.push({ memo, receipt: Number(receipts), previous });
+    const { memo, receipts, dropped } = data;
+    if (typeof memo === 'string' && typeof dropped === 'string')
+      this.#writes.push({ memo, receipt: Number(receipts), dropped });
   }
 
   /**
    * Returns the writes between receipt `known` and the start of `lastPage`, oldest first.
    *
-   * A server may run a step and discard the result, so several writes can share a receipt. Each
-   * write names the entry that it followed, so we follow those links back from the newest entry.
+   * Each was pushed out of `lastPage` by a later write. A server may run a step and discard the
+   * result, so we work backward from the newest entry, and use only the steps that led up to it.
    */
   findSkipped({ receipts, lastPage }: Books, known: number): Write[] {
-    const lastSkipped = receipts - lastPage.length;
-    if (lastSkipped <= known) return [];
+    const pageSize = lastPage.length;
+    if (receipts - pageSize <= known) return [];
+    const memos = lastPage.map((entry) => entry?.memo).toReversed();
     const skipped: Write[] = [];
-    let [receipt, memo] = [receipts, lastPage.at(-1)?.memo];
-    for (const write of this.#writes.toReversed()) {
-      if (write.receipt !== receipt || write.memo !== memo) continue;
-      const listed = lastPage[receipt - lastSkipped - 2];
-      if (listed && listed.memo !== write.previous) continue;
-      [receipt, memo] = [receipt - 1, write.previous];
-      if (receipt <= known) break;
-      if (!listed) skipped.push({ memo, receipt });
+    for (const { memo, receipt, dropped } of this.#writes.toReversed()) {
+      if (receipt !== receipts - skipped.length || memo !== memos[skipped.length]) continue;
+      if (receipt - pageSize <= known) break;
+      memos.push(dropped);
+      skipped.push({ memo: dropped, receipt: receipt - pageSize });
     }
     return skipped.toReversed();
   }

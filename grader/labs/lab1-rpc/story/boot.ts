@@ -12,13 +12,13 @@ export function createBankBoot(program: NodeProgram, role: Plain): BootNode {
     Object.freeze({
       ...options,
       ...(options.keys && { keys: Object.freeze({ ...options.keys }) }),
-      stepped: Object.freeze((memo: string, value: Plain, receipts: number, previous?: string) =>
+      stepped: Object.freeze((memo: string, value: Plain, receipts: number, dropped?: string) =>
         life.probe('step', {
           memo,
           value,
           receipts,
           think: options.think ?? 0,
-          previous: previous ?? null,
+          dropped: dropped ?? null,
         }),
       ),
     }),

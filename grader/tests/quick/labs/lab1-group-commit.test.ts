@@ -22,7 +22,7 @@ function startCalls(): HandWrittenBankRun {
 function deposit(run: HandWrittenBankRun, memo: string, before: Books): Books {
   const books = run.booksAfterDeposit(memo, before);
   const value = { receipt: books.receipts, balance: books.receipts * 10 };
-  run.runStep(memo, value, books.receipts, 0, before.lastPage.at(-1)?.memo);
+  run.runStep(memo, value, books.receipts, 0, before.lastPage.at(-32)?.memo);
   return books;
 }
 
@@ -43,6 +43,17 @@ test('reads and discarded steps are not mistaken for entries of a large save', (
   depositAll(run, MEMOS.slice(0, 5).toReversed());
   run.saveBooks(books);
   MEMOS.forEach((memo, i) => run.reply(memo, { receipt: i + 1, balance: (i + 1) * 10 }));
+  expect(run.brokenRules).toEqual([]);
+});
+
+test('a save may add several pages, after a discarded attempt at the same receipts', () => {
+  const run = new HandWrittenBankRun();
+  const memos = Array.from({ length: 100 }, (_, i) => `m${i}`);
+  for (const memo of memos) run.call('c1', memo).deliver(run.request(memo));
+  const start = depositAll(run, memos.slice(0, 3));
+  depositAll(run, ['m0', 'never saved', 'm2']);
+  run.saveBooks(memos.slice(3).reduce((books, memo) => deposit(run, memo, books), start));
+  memos.forEach((memo, i) => run.reply(memo, { receipt: i + 1, balance: (i + 1) * 10 }));
   expect(run.brokenRules).toEqual([]);
 });
 
