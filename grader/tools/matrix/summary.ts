@@ -53,8 +53,8 @@ export const formatCounts = (one: LabMutants): string =>
   STATES.map((state) => `${listIds(one, state).length} ${state}`).join(', ');
 
 /**
- * Lists the mutants that are marked harmless but fail a scenario. A harmless mutant is a correct
- * program, so it must not lose points.
+ * Lists the survivors that are marked harmless but have an inconclusive failure. A harmless mutant
+ * is a correct program, so it must not lose points.
  */
 const listFalseAlarms = (mutants: LabMutants): string[] =>
   listIds(mutants, 'harmless').flatMap((id) => {

@@ -35,8 +35,7 @@ export async function runFinalCheck(story: BankStory, scenario: Scenario): Promi
   if (hasSlowBank || step < 'A3') {
     await story.waitForCalls();
     if (hasSlowBank) return story.markUnfinished(`a bank's think time exceeds ${MAX_THINK} ms`);
-    if (story.openCalls.size > 0)
-      return story.markUnfinished("a call is still pending, and retries aren't required before A3");
+    if (story.openCalls.size > 0) return story.markUnfinished('a call never returned');
   }
   story.note('Final check: all faults end, and the clients write and then read every account.');
   story.nemesis.stop();

@@ -66,7 +66,7 @@ export async function askUntilAnswered(
     }
     await story.sleep(pause);
   }
-  story.markUnfinished('no server executed its request');
+  story.markUnfinished('a request was never executed');
   return false;
 }
 

@@ -62,7 +62,7 @@ async function leaveCallPending(story: BankStory): Promise<void> {
 test.each<[string, string, Omit<OwnTest, 'title'>]>([
   ['lab1', 'no running client', { run: async () => {} }],
   ['lab1', 'think time', { run: async (story: BankStory) => void story.addBank({ think: 501 }) }],
-  ['lab1', 'still pending', { steps: ['A2'], run: leaveCallPending }],
+  ['lab1', 'never returned', { steps: ['A2'], run: leaveCallPending }],
   ['lab2', 'running coordinator', { run: async () => {} }],
 ])('%s warns when it skips the final check: %s', async (lab, reason, options) => {
   const entry = solutionEntry(findLab(lab));
