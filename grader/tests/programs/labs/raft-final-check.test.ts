@@ -65,14 +65,18 @@ test('an idle follower must catch up even where makes-progress is off, as in ste
 });
 
 test('leaders that never last are still asked to replicate a command', async () => {
-  const { default: scenario } = await import('../../../labs/lab3-raft/scenarios/3b-back-up.ts');
+  const { default: scenario } = await import(
+    path.join(gradingFolder(lab), 'scenarios/3b-back-up.ts')
+  );
   const program = await loadProgram(findMutant('b29-steps-down-when-refused'), lab);
   const { violation } = await runOnce({ kit, scenario, program, seed: 'w/3b-back-up/12' });
   expect(violation?.rule).toBe('cluster-recovers');
 });
 
 test('the check goes on if a leader steps down at the instant of its heartbeat', async () => {
-  const { default: scenario } = await import('../../../labs/lab3-raft/scenarios/3d-swarm.ts');
+  const { default: scenario } = await import(
+    path.join(gradingFolder(lab), 'scenarios/3d-swarm.ts')
+  );
   const entry = path.join(gradingFolder(lab), 'variants/parts-a-to-d/hints-minus-one.ts');
   const program = await loadProgram(entry, lab);
   const run = await runOnce({ kit, scenario, program, seed: '1/3d-swarm/61/k60f814454c469326' });
