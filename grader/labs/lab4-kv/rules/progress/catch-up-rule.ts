@@ -29,14 +29,15 @@ export class CatchUpRule implements Monitor {
   }
 
   observe(event: TraceEvent): void {
-    if (event.type === 'probe' && isFields(event.data)) {
+    const { type } = event;
+    if (type === 'probe' && isFields(event.data)) {
       if (event.name === 'apply') this.#setApplied(event.node, event.data['index']);
       if (event.name === 'restore') this.#setApplied(event.node, event.data['lastIncludedIndex']);
-    } else if (event.type === 'crash') this.#setApplied(event.node, 0);
-    else if (event.type === 'invoke' && event.method === 'ask') {
+    } else if (type === 'crash') this.#setApplied(event.node, 0);
+    else if (type === 'invoke' && event.method === 'ask') {
       this.#requests.set(event.call, event);
       this.#askedAt.set(event.args[0] as NodeId, event.at);
-    } else if (event.type === 'return') this.#checkReplicas(event);
+    } else if (type === 'return') this.#checkReplicas(event);
   }
 
   #setApplied(server: NodeId, index: unknown): void {

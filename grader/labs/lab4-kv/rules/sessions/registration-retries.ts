@@ -1,6 +1,6 @@
 import type { EventOf, Millis, TraceEvent } from '#harness';
 import { isFields } from '../../../../kit/values.ts';
-import { isRegistration, parseAnsweredRegistration } from '../../story/wire.ts';
+import { parseAnsweredRegistration } from '../../story/wire.ts';
 
 /** A server that proposes a request again sooner than this is wasting sessions, not retrying. */
 const MIN_RETRY_DELAY: Millis = 50;
@@ -20,19 +20,24 @@ export class RegistrationRetries {
     return this.#counts.get(delivery) ?? 0;
   }
 
-  observe(event: TraceEvent): void {
-    if (event.type === 'deliver' && isRegistration(event.message))
-      this.#pending.set(event.delivery, { received: event });
-    else if (this.#pending.size === 0) return;
-    else if (event.type === 'send')
-      this.#pending.delete(parseAnsweredRegistration(event.message) ?? -1);
-    else if (event.type === 'probe' && event.name === 'proposed') this.#observeProposal(event);
+  add(received: EventOf<'deliver'>): void {
+    this.#pending.set(received.delivery, { received });
   }
 
-  #observeProposal({ node, life, at, data }: EventOf<'probe'>): void {
+  observe(event: TraceEvent): void {
+    if (this.#pending.size === 0) return;
+    const { type } = event;
+    if (type === 'send') this.#pending.delete(parseAnsweredRegistration(event.message) ?? -1);
+    else if (type === 'probe' && event.name === 'proposed') this.#observeProposal(event);
+    else if (type === 'crash')
+      for (const [delivery, { received }] of this.#pending)
+        if (received.node === event.node) this.#pending.delete(delivery);
+  }
+
+  #observeProposal({ node, at, data }: EventOf<'probe'>): void {
     if (!isFields(data) || !data['where']) return;
     for (const [delivery, one] of this.#pending) {
-      if (one.received.node !== node || one.received.life !== life) continue;
+      if (one.received.node !== node) continue;
       one.triedAt ??= at;
       if (at - one.triedAt < MIN_RETRY_DELAY) continue;
       one.triedAt = at;

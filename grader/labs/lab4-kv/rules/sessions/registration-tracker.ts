@@ -28,16 +28,18 @@ export class RegistrationTracker {
   }
 
   observe(event: TraceEvent): void {
+    const { type } = event;
     this.#retries.observe(event);
-    if (event.type === 'send') this.#observeReply(event);
-    else if (event.type === 'deliver' && isRegistration(event.message)) {
+    if (type === 'send') this.#observeReply(event);
+    else if (type === 'deliver' && isRegistration(event.message)) {
       const registration = { server: event.node, delivery: event.delivery, maxIndex: Infinity };
       this.#registrations.set(event.delivery, registration);
       this.#open.add(registration);
-    } else if (event.type === 'probe' && event.name === 'proposed') {
+      this.#retries.add(event);
+    } else if (type === 'probe' && event.name === 'proposed') {
       const { where } = event.data as { readonly where?: Proposed | null };
       if (where) this.#observeProposal(event.node, where.index);
-    } else if (event.type === 'crash')
+    } else if (type === 'crash')
       for (const one of this.#open) {
         if (one.server !== event.node) continue;
         one.maxIndex = Math.min(one.maxIndex, this.#lastProposed);

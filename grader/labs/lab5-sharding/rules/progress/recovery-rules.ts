@@ -39,11 +39,11 @@ class RecoveryRules extends RulesWithFacts<Context, RunFacts> {
    * needs them only to detect stuck calls, and Lab 5's `calls-succeed` already covers those.
    */
   observe(event: TraceEvent): void {
+    const { type } = event;
     this.#quiet.observe(event);
     this.#catchUp.observe(event);
-    if (event.type === 'return' || event.type === 'crash' || event.type === 'fault')
-      this.#monitor.observe(event);
-    if (event.type !== 'invoke') return;
+    if (type === 'return' || type === 'crash' || type === 'fault') this.#monitor.observe(event);
+    if (type !== 'invoke') return;
     this.#hasTransactions ||= event.method === 'transact';
     // Skip attempts that may fail in a correct program: a request without a clerk can be blocked by
     // a transaction's lock, and a clerk can't route a call until a map exists.

@@ -21,9 +21,10 @@ export const evictionRules = {
     const rule = new EvictionRule(context, facts);
     return {
       onEvent(event) {
+        const { type } = event;
         rule.retries.observe(event);
-        if (event.type === 'deliver') rule.recordRequest(event);
-        if (event.type === 'send') rule.checkReply(event);
+        if (type === 'deliver') rule.recordRequest(event);
+        if (type === 'send') rule.checkReply(event);
       },
     };
   },
@@ -53,6 +54,7 @@ class EvictionRule extends RulesWithFacts<Context, RunFacts> {
     const { session, operation } = parseClientRequest(message)?.args ?? {};
     const shard = session && operation ? shardOf(operation.key) : parseRegistration(message);
     if (shard === undefined) return;
+    if (!operation) this.retries.add(received);
     const clientId = session?.clientId;
     this.#uses.set(delivery, { shard, received, operation, clientId, endedAt: Infinity });
   }

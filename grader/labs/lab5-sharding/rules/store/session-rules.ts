@@ -23,9 +23,10 @@ export const sessionRules = {
     const rule = new SessionRule(context, facts);
     return {
       onEvent(event) {
+        const { type } = event;
         rule.retries.observe(event);
-        if (event.type === 'deliver') rule.recordRequest(event);
-        if (event.type === 'send') rule.observeReply(event);
+        if (type === 'deliver') rule.recordRequest(event);
+        if (type === 'send') rule.observeReply(event);
       },
     };
   },
@@ -46,13 +47,15 @@ class SessionRule extends RulesWithFacts<Context, RunFacts> {
   /** The registration that received each client ID, keyed by shard and ID. */
   readonly #names = new Map<string, Registration>();
 
-  recordRequest({ node, message, delivery }: EventOf<'deliver'>): void {
+  recordRequest(received: EventOf<'deliver'>): void {
+    const { node, message, delivery } = received;
     if (this.facts.groupOf(node) === undefined) return;
     const request = parseClientRequest(message);
     if (request) this.#requests.set(request.call, request.args);
     const shard = parseRegistration(message);
     if (shard === undefined) return;
     this.#registering.set((message as RpcMessage).call, shard);
+    this.retries.add(received);
     this.#deliveries.set(shard, [...(this.#deliveries.get(shard) ?? []), delivery]);
   }
 
