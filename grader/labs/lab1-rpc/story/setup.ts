@@ -29,7 +29,10 @@ export function keepCopies(story: BankStory, scenario: Scenario): void {
   let isWanted: boolean | undefined;
   let sent = 0;
   // Before step C1, a bank may forget its replies in a crash, and then execute a duplicate again.
-  if (lastStepOf(scenario) < 'C1') story.on('crash', () => void story.lateCopies.splice(0));
+  story.on('crash', ({ node }) => {
+    const isBank = story.inventory.nodes.get(node)?.server !== undefined;
+    if (isBank && lastStepOf(scenario) < 'C1') story.lateCopies.length = 0;
+  });
   story.on('send', ({ node, to, number, forged }) => {
     isWanted ??= chooseLateFaults(story, scenario).repeatsMessages;
     if (!isWanted || forged || story.isEnding) return;
