@@ -1,5 +1,5 @@
 /** Lab 1's rules and the monitor that checks them. */
-import type { MonitorFactory, RuleBook } from '../../../kit/monitor.ts';
+import type { MonitorFactory, ReportViolation, RuleBook } from '../../../kit/monitor.ts';
 import { booksRules } from './books-rules.ts';
 import { clientRules } from './client-rules.ts';
 import { backoffRules } from './backoff-rules.ts';
@@ -13,6 +13,7 @@ import { ruleTexts } from './rule-texts.ts';
 import { serverRules } from './server-rules.ts';
 import { silenceRules } from './silence-rules.ts';
 import { RunFacts } from './run-facts.ts';
+import { PAGE_ENTRIES } from './wire.ts';
 
 const groups = [
   idRules,
@@ -28,10 +29,22 @@ const groups = [
   middlemanRules,
 ];
 
+const AMBIGUOUS_SAVE =
+  `A server ran more than ${PAGE_ENTRIES} steps in different orders before saving them. It must ` +
+  "save the order that it ran last, because the ledger doesn't show which one it chose.";
+
 /** A single monitor runs all the rules, so they share state and each event is processed once. */
 const lab1Monitor: MonitorFactory = {
   rules: groups.flatMap(({ rules }): readonly string[] => rules),
-  create: (context) => new RunFacts(context, groups),
+  create(context) {
+    const explain: ReportViolation = (rule, node, text, proof) => {
+      const isAmbiguous = [...facts.servers.values()].some(({ writes }) => writes.isAmbiguous);
+      context.report(rule, node, isAmbiguous ? `${text} ${AMBIGUOUS_SAVE}` : text, proof);
+    };
+    const report = Object.assign(explain, context.report); // Keeps the function's properties.
+    const facts = new RunFacts({ ...context, report }, groups);
+    return facts;
+  },
 };
 
 export const lab1Rules: RuleBook = { rules: ruleTexts, monitors: [lab1Monitor] };

@@ -57,7 +57,7 @@ export class BankLedger {
   readonly steps = new Map<string, ExecutedStep[]>();
   readonly paid = new Map<string, Payment & { readonly receipt: number }>();
   depositTotal = 0;
-  readonly #writes = new WriteHistory();
+  readonly writes = new WriteHistory();
   readonly #balances = new Map<string, number>();
   readonly #owners = new Map<string, string>();
   readonly callOf: (memo: string) => Call | undefined;
@@ -72,7 +72,7 @@ export class BankLedger {
   }
 
   addStep(memo: string, step: ExecutedStep): void {
-    this.#writes.record(step.event);
+    this.writes.record(step.event);
     const steps = this.steps.get(memo);
     if (steps) steps.push(step);
     else this.steps.set(memo, [step]);
@@ -159,7 +159,7 @@ export class BankLedger {
   #enter(event: SaveEvent, books: Books): readonly LedgerEntry[] {
     const { receipts, lastPage } = books;
     const known = this.entries.length;
-    const skipped = this.#writes
+    const skipped = this.writes
       .findSkipped(books, known)
       .map((write) => ({ ...write, method: this.callOf(write.memo)?.method ?? 'call' }));
     const listed = known === receipts ? [] : lastPage.slice(Math.min(0, known - receipts));

@@ -9,6 +9,8 @@ type Write = { readonly memo: string; readonly receipt: number };
  * entries than fit in `lastPage` (a group commit), this is the only record of the older ones.
  */
 export class WriteHistory {
+  /** Whether the steps behind some save ran in several orders, of which we assumed the last. */
+  isAmbiguous = false;
   #life = 0;
   #writes: (Write & { readonly dropped: string })[] = [];
 
@@ -37,6 +39,10 @@ export class WriteHistory {
       memos.push(dropped);
       skipped.push({ memo: dropped, receipt: receipt - pageSize });
     }
+    this.isAmbiguous ||= this.#writes.some(({ memo, receipt, dropped }) => {
+      const assumed = skipped[receipts - receipt];
+      return assumed && memo === memos[receipts - receipt] && dropped !== assumed.memo;
+    });
     return skipped.toReversed();
   }
 }

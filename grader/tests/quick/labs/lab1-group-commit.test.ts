@@ -57,6 +57,27 @@ test('a save may add several pages, after a discarded attempt at the same receip
   expect(run.brokenRules).toEqual([]);
 });
 
+const SWAPPED = ['m1', 'm0', ...MEMOS.slice(2)];
+
+test('of two orders that produce the same ledger, the last one counts', () => {
+  const [last, first] = [SWAPPED, MEMOS].map((replied) => {
+    const run = startCalls();
+    expect(depositAll(run, MEMOS)).toEqual(depositAll(run, SWAPPED));
+    run.saveBooks(depositAll(run, SWAPPED));
+    replied.forEach((memo, i) => run.reply(memo, { receipt: i + 1, balance: (i + 1) * 10 }));
+    return run.violations[0]?.text;
+  });
+  expect(last).toBeUndefined();
+  expect(first).toContain('It must save the order that it ran last');
+});
+
+test('repeating the steps in the same order is not blamed for a wrong reply', () => {
+  const run = startCalls();
+  depositAll(run, MEMOS);
+  run.saveBooks(depositAll(run, MEMOS)).reply('m0', { receipt: 2, balance: 20 });
+  expect(run.violations[0]?.text).not.toContain('order');
+});
+
 test.each([
   ['at-most-once', ['m0', ...MEMOS]],
   ['nothing-invented', ['ghost', ...MEMOS]],
