@@ -27,5 +27,6 @@ export default defineScenario({
     // Make the shard evict its oldest sessions. Their clerks will have to register again during the
     // final check.
     if (isNthSeed(story, 2)) await crowdShard(story, 'a');
+    if (isNthSeed(story, 4)) await crowdShard(story, 'a', { oneByOne: true });
   },
 });

@@ -1,27 +1,22 @@
-import type { EventOf, Millis, TraceEvent } from '#harness';
+import type { EventOf, NodeId, TraceEvent } from '#harness';
 import { isFields } from '../../../../kit/values.ts';
 import { parseAnsweredRegistration } from '../../story/wire.ts';
-
-/** A server that proposes a request again sooner than this is wasting sessions, not retrying. */
-const MIN_RETRY_DELAY: Millis = 50;
-
-type Pending = { readonly received: EventOf<'deliver'>; triedAt?: Millis };
 
 /**
  * Bounds how often a server may have proposed a registration again before it replied. Each retry
  * can open another session. Commands can have any format, so any proposal could be a retry.
  */
 export class RegistrationRetries {
-  /** Both maps are keyed by delivery ID. */
-  readonly #pending = new Map<number, Pending>();
-  readonly #counts = new Map<number, number>();
+  /** The server of each unanswered registration. Both maps are keyed by delivery ID. */
+  readonly #pending = new Map<number, NodeId>();
+  readonly #proposals = new Map<number, number>();
 
   count(delivery: number): number {
-    return this.#counts.get(delivery) ?? 0;
+    return (this.#proposals.get(delivery) ?? 1) - 1;
   }
 
-  add(received: EventOf<'deliver'>): void {
-    this.#pending.set(received.delivery, { received });
+  add({ delivery, node }: EventOf<'deliver'>): void {
+    this.#pending.set(delivery, node);
   }
 
   observe(event: TraceEvent): void {
@@ -30,18 +25,13 @@ export class RegistrationRetries {
     if (type === 'send') this.#pending.delete(parseAnsweredRegistration(event.message) ?? -1);
     else if (type === 'probe' && event.name === 'proposed') this.#observeProposal(event);
     else if (type === 'crash')
-      for (const [delivery, { received }] of this.#pending)
-        if (received.node === event.node) this.#pending.delete(delivery);
+      for (const [delivery, server] of this.#pending)
+        if (server === event.node) this.#pending.delete(delivery);
   }
 
-  #observeProposal({ node, at, data }: EventOf<'probe'>): void {
+  #observeProposal({ node, data }: EventOf<'probe'>): void {
     if (!isFields(data) || !data['where']) return;
-    for (const [delivery, one] of this.#pending) {
-      if (one.received.node !== node) continue;
-      one.triedAt ??= at;
-      if (at - one.triedAt < MIN_RETRY_DELAY) continue;
-      one.triedAt = at;
-      this.#counts.set(delivery, this.count(delivery) + 1);
-    }
+    for (const [delivery, server] of this.#pending)
+      if (server === node) this.#proposals.set(delivery, (this.#proposals.get(delivery) ?? 0) + 1);
   }
 }

@@ -239,10 +239,10 @@ describe('keeps-recent-sessions', () => {
       run.probe('n2', 'proposed', { command, n: index, where: { index, term: 1 } }).apply(command);
     }
 
-    test('counts those that are proposed twice', () => {
+    test.each([0, 100])('counts those that are proposed again after %i ms', (ms) => {
       const [enough, tooFew] = [10, 9].map((count) => {
         const run = register(afterOthers(0), count, 'no reply');
-        propose(run.wait(100), 3, count);
+        propose(run.wait(ms), 3, count);
         return retry(run);
       });
       expect([enough, tooFew]).toEqual([[], ['keeps-recent-sessions']]);

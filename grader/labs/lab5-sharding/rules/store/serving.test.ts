@@ -89,10 +89,9 @@ describe('keeps-sessions', () => {
     expect(expireAfter(21)).toEqual([]);
   });
 
-  test('a server that retries a registration may open a session each time', () => {
-    expect(expireAfter(11, [0, 100])).toEqual([]);
-    expect(expireAfter(10, [0, 100])).toEqual(['keeps-sessions', 'keeps-recent-sessions']);
-    expect(expireAfter(11, [0, 1])).toEqual(['keeps-sessions', 'keeps-recent-sessions']);
+  test.each([0, 1, 100])('a registration retried after %i ms may open another session', (ms) => {
+    expect(expireAfter(11, [0, ms])).toEqual([]);
+    expect(expireAfter(10, [0, ms])).toEqual(['keeps-sessions', 'keeps-recent-sessions']);
   });
 
   test('a client ID that was never assigned may get session-expired', () => {
