@@ -10,7 +10,7 @@ export type BundleMatch = {
 };
 
 /** Maps a character offset in a bundle to its source position. */
-export function locateOffset(
+function locateOffset(
   code: string,
   offset: number,
   findSource: FindSource,

@@ -8,7 +8,7 @@ import * as z from 'zod';
 import { joinNames } from '../../kit/values.ts';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { BundleSyntax } from '../loader/bundle-syntax.ts';
-import { findInBundle, locateOffset, type FindSource } from '../loader/find-in-bundle.ts';
+import { findInBundle, type FindSource } from '../loader/find-in-bundle.ts';
 import { isCourseFile, type Dependencies, type ProvidedFiles } from '../loader/program-folder.ts';
 import { StackMapper, type SourceLocation } from '../loader/stack-mapper.ts';
 import { resolveDisplayPath, solutionEntry, studentEntry, ROOT } from '../paths.ts';
@@ -94,11 +94,12 @@ export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): Mis
       ? [{ lab, step: match[1] ?? '', place }]
       : [],
   );
-  const isDefined = (name: string): boolean =>
-    syntax.findDefinitions(name).some((at) => isStudentCode(locateOffset(code, at, findSource)));
-  // Some steps have no `todo`, because the student must add a new function instead.
+  const isMentioned = (name: string): boolean =>
+    findInBundle(code, new RegExp(name, 'g'), findSource).some(({ place }) => isStudentCode(place));
+  // Some steps have no `todo`, because the student must add a new function instead. If the code
+  // mentions that function, only `tryAddedFunctions` can tell whether it exists.
   const missingFunctions = Object.entries(lab.addedFunctions)
-    .filter(([, name]) => !isDefined(name))
+    .filter(([, name]) => !isMentioned(name))
     .map(([step]) => ({ lab, step }));
   return [...todos, ...missingFunctions].toSorted((a, b) => (a.step < b.step ? -1 : 1));
 }

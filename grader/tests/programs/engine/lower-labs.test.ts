@@ -11,7 +11,9 @@ import { readSuite } from '../../../engine/suites/suite.ts';
 import { activeRules } from '../../../engine/run/run.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
 import type { GradedScenario } from '../../../engine/grading/score.ts';
-import { readSubmission } from '../../../engine/programs/submission.ts';
+import { GraderFault } from '../../../engine/faults/grader-fault.ts';
+import type { TaskRunner } from '../../../engine/host/host-pool.ts';
+import { openSubmission, readSubmission } from '../../../engine/programs/submission.ts';
 import type { Rule } from '../../../kit/monitor.ts';
 import type { Lab } from '../../../labs/index.ts';
 import { createSharedFolder, writeFiles } from '../../support/temp-folder.ts';
@@ -136,6 +138,48 @@ test('a missing challenge function is detected without a todo', async () => {
   expect(substitutions).toEqual([
     'Step E3 of your Lab 3 is not written yet, so part E ran on the reference Lab 3.',
   ]);
+});
+
+/** Runs `code` on the student's `raft` as it is created. Returns whose labs Part 4D then uses. */
+async function listLabsUnderReads(code: string, runner?: TaskRunner): Promise<string[]> {
+  fs.renameSync(lowerFile('raft.ts'), lowerFile('inner.ts'));
+  fs.writeFileSync(
+    lowerFile('raft.ts'),
+    `import { createRaft as inner } from './inner.ts';
+    export function createRaft(env, ...rest) {
+      let raft = inner(env, ...rest);
+      const read = async () => undefined;
+      ${code};
+      return raft;
+    }`,
+  );
+  const submission = await openSubmission(findLab('lab4'), entry, undefined, runner);
+  expect(submission.forPart('C').studentLabs).toEqual([raft]);
+  return submission.forPart('D').studentLabs.map(({ id }) => id);
+}
+
+test.each([
+  'env.trace("no readIndex yet")',
+  'raft.stats = { readIndex: Math.max(0, 1), kinds: ["readIndex"] }',
+  'raft.helper = { readIndex() {} }',
+  'raft.readIndex = undefined',
+])('a mention of a function does not implement it: %s', async (code) => {
+  expect(await listLabsUnderReads(code)).toEqual([]);
+});
+
+test.each([
+  'raft.readIndex = read',
+  'Object.defineProperty(raft, "readIndex", { value: read })',
+  'raft = new Proxy(raft, { get: (all, key) => key === "readIndex" ? read : all[key] })',
+  'raft.readIndex = () => new Promise(() => {})',
+  'raft.readIndex = () => null.index',
+])('a function counts as written in any style, even if it has a bug: %s', async (code) => {
+  expect(await listLabsUnderReads(code)).toEqual(['lab3']);
+});
+
+test('if the sandbox fails while trying a function, the grader reports an error', async () => {
+  const runner = { jobs: 1, run: async () => ({ kind: 'broken', error: 'no host' }) as const };
+  await expect(listLabsUnderReads('raft.readIndex = read', runner)).rejects.toThrow(GraderFault);
 });
 
 test('a course program uses the reference dependency by default', async () => {
