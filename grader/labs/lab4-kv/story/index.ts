@@ -89,6 +89,7 @@ export {
   parseClientRequest,
   requestsIn,
   valueAfter,
+  isRaftMessage,
 } from './wire.ts';
 
 /** Defines a scenario whose `run` function receives a `KvStory`. */
