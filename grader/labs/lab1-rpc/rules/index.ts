@@ -30,15 +30,15 @@ const groups = [
 ];
 
 const AMBIGUOUS_SAVE =
-  `A server ran more than ${PAGE_ENTRIES} steps in different orders before saving them. It must ` +
-  "save the order that it ran last, because the ledger doesn't show which one it chose.";
+  `A possible cause: this server ran more than ${PAGE_ENTRIES} steps in different orders before ` +
+  "one save. It must save the order that it ran last, because the ledger doesn't show the order.";
 
 /** A single monitor runs all the rules, so they share state and each event is processed once. */
 const lab1Monitor: MonitorFactory = {
   rules: groups.flatMap(({ rules }): readonly string[] => rules),
   create(context) {
     const explain: ReportViolation = (rule, node, text, proof) => {
-      const isAmbiguous = [...facts.servers.values()].some(({ writes }) => writes.isAmbiguous);
+      const isAmbiguous = facts.servers.get(node)?.writes.isAmbiguous;
       context.report(rule, node, isAmbiguous ? `${text} ${AMBIGUOUS_SAVE}` : text, proof);
     };
     const report = Object.assign(explain, context.report); // Keeps the function's properties.
