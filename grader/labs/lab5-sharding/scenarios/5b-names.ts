@@ -1,5 +1,19 @@
-import { crowdShard, defineScenario } from '#kit/lab5';
+import { crowdShard, defineScenario, withTemporaryClient, type ShardStory } from '#kit/lab5';
 import { isNthSeed } from '#kit/wide';
+
+/**
+ * Uses a session again after 19 newer ones were opened. The clerks register one at a time, so that
+ * the rules can count the sessions exactly.
+ */
+async function useOldestSession(story: ShardStory): Promise<void> {
+  story.startClients(['c3']);
+  await story.append('c3');
+  for (const clerks of [10, 9])
+    await withTemporaryClient(story, async (client) => {
+      for (let clerk = 0; clerk < clerks; clerk++) await story.append(client, { clerk });
+    });
+  await story.append('c3');
+}
 
 export default defineScenario({
   steps: ['B4'],
@@ -27,6 +41,6 @@ export default defineScenario({
     // Make the shard evict its oldest sessions. Their clerks will have to register again during the
     // final check.
     if (isNthSeed(story, 2)) await crowdShard(story, 'a');
-    if (isNthSeed(story, 4)) await crowdShard(story, 'a', { oneByOne: true });
+    if (isNthSeed(story, 4)) await useOldestSession(story);
   },
 });
