@@ -65,10 +65,10 @@ const Manifest = z.strictObject({
    */
   addedFunctions: z.record(z.string(), z.string()).default({}),
   /**
-   * For each step in `addedFunctions`, a node's configuration and a method to call on that node.
-   * The method must reach the step's `todo` if the function is missing.
+   * Tests for the `addedFunctions` of this lab's dependencies. A node that starts with `config`
+   * must reach the step's `todo` if the function is missing.
    */
-  trialCalls: z.record(z.string(), z.object({ config: z.json(), method: z.string() })).optional(),
+  trials: z.array(z.object({ lab: z.string(), step: z.string(), config: z.json() })).optional(),
   /**
    * Maps a file name to a function that appears only in this lab's version of the file. If a file
    * is submitted without its folder and its name is ambiguous, this tells us which lab it's for.

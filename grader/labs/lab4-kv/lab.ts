@@ -9,6 +9,7 @@ export const lab4: LabManifest = {
   seeds: { story: 8, swarm: 10 },
   example: { scenario: '4a-operations', mutant: 'a1-empty-is-nothing' },
   given: ['types.ts', 'node.ts', 'index.ts'],
+  trials: [{ lab: 'lab3', step: 'E3', config: { role: 'raft', servers: ['n1', 'n2', 'n3'] } }],
   parts: [
     {
       id: 'A',

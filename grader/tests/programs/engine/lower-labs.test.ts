@@ -12,6 +12,7 @@ import { activeRules } from '../../../engine/run/run.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
 import type { GradedScenario } from '../../../engine/grading/score.ts';
 import { GraderFault } from '../../../engine/faults/grader-fault.ts';
+import { allowLikeNode } from '../../../engine/like-node/allow-like-node.ts';
 import type { TaskRunner } from '../../../engine/host/host-pool.ts';
 import { openSubmission, readSubmission } from '../../../engine/programs/submission.ts';
 import type { Rule } from '../../../kit/monitor.ts';
@@ -153,7 +154,9 @@ async function listLabsUnderReads(code: string, runner?: TaskRunner): Promise<st
       return raft;
     }`,
   );
-  const submission = await openSubmission(findLab('lab4'), entry, undefined, runner);
+  const kvEntry = path.join(fs.mkdtempSync(path.join(inbox, 'kv-')), 'index.ts');
+  if (code.includes('setTimeout')) await allowLikeNode(kvEntry);
+  const submission = await openSubmission(findLab('lab4'), kvEntry, undefined, runner);
   expect(submission.forPart('C').studentLabs).toEqual([raft]);
   return submission.forPart('D').studentLabs.map(({ id }) => id);
 }
@@ -163,6 +166,9 @@ test.each([
   'raft.stats = { readIndex: Math.max(0, 1), kinds: ["readIndex"] }',
   'raft.helper = { readIndex() {} }',
   'raft.readIndex = undefined',
+  'raft.readIndex = -1',
+  'for (let i = 0; i < 5; i++) env.disk.save({ stats: { readIndex: i } })',
+  'setTimeout(() => require("node:events").readIndex, 1)',
 ])('a mention of a function does not implement it: %s', async (code) => {
   expect(await listLabsUnderReads(code)).toEqual([]);
 });
@@ -171,7 +177,7 @@ test.each([
   'raft.readIndex = read',
   'Object.defineProperty(raft, "readIndex", { value: read })',
   'raft = new Proxy(raft, { get: (all, key) => key === "readIndex" ? read : all[key] })',
-  'raft.readIndex = () => new Promise(() => {})',
+  'raft.readIndex = () => { while (true); }',
   'raft.readIndex = () => null.index',
 ])('a function counts as written in any style, even if it has a bug: %s', async (code) => {
   expect(await listLabsUnderReads(code)).toEqual(['lab3']);

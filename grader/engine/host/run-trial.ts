@@ -1,17 +1,14 @@
 import { World } from '#harness';
 import { createBoot } from '../../kit/lab-kit.ts';
-import type { ResultOf, TrialCallTask } from './protocol.ts';
+import type { ResultOf, TrialTask } from './protocol.ts';
 import type { TaskContext } from './task-context.ts';
 
-/** Enough for a node to start. The call doesn't have to return. */
-const LIMITS = { time: 1000, events: 10_000 };
-
-/** Runs a trial call. It doesn't use the host's lab, so it also works for a dependency. */
-export async function runTrialCall(
-  { config, method }: TrialCallTask,
+/** Starts one node outside of any scenario, and returns the `todo` steps that it reaches. */
+export async function runTrial(
+  { config }: TrialTask,
   { program, watchdog }: TaskContext,
-): Promise<ResultOf<TrialCallTask>> {
-  const world = new World({ seed: 'trial call', limits: LIMITS, watchdog });
+): Promise<ResultOf<TrialTask>> {
+  const world = new World({ seed: 'trial', watchdog });
   const todoSteps: string[] = [];
   world.observe((event) => {
     if (event.type === 'bug' && event.error.step) todoSteps.push(event.error.step);
@@ -21,7 +18,6 @@ export async function runTrialCall(
     world.addNode('n1', boot);
     world.startNode('n1');
     await world.sleep(1);
-    await world.invoke('n1', method);
   });
   return { todoSteps };
 }
