@@ -176,7 +176,7 @@ test.each([
 test.each([
   'raft.readIndex = read',
   'Object.defineProperty(raft, "readIndex", { value: read })',
-  'raft = new Proxy(raft, { get: (all, key) => key === "readIndex" ? read : all[key] })',
+  'raft = Object.create(raft, { readIndex: { get: () => read } })',
   'raft.readIndex = () => { while (true); }',
   'raft.readIndex = () => null.index',
 ])('a function counts as written in any style, even if it has a bug: %s', async (code) => {
