@@ -1,7 +1,6 @@
 /** Generates MUTANTS.md, and checks the mutant records that it's based on. */
 import type { Problem } from '../check/problem.ts';
 import { displayPath } from '../../engine/paths.ts';
-import { loadMutants } from '../../engine/programs/implementations.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Mutation } from './find-mutations.ts';
 import { chooseMutations, readSolution, SAMPLE_SIZE } from './mechanical-mutants.ts';
@@ -20,8 +19,6 @@ export const SUMMARY_FILE = 'grader/labs/MUTANTS.md';
 
 export type LabMutants = {
   readonly lab: Lab;
-  /** The number of declared mutants in `mutants/`. */
-  readonly declared: number;
   readonly mutations: readonly Pick<Mutation, 'id' | 'kind'>[];
   readonly results: Results;
   readonly explanations: Explanations;
@@ -29,7 +26,6 @@ export type LabMutants = {
 
 export const readLabMutants = async (lab: Lab): Promise<LabMutants> => ({
   lab,
-  declared: (await loadMutants(lab)).length,
   mutations: chooseMutations(readSolution(lab)),
   results: await readResults(lab),
   explanations: readExplanations(lab),
@@ -115,13 +111,13 @@ function formatHarmful(all: readonly LabMutants[]): string[] {
 
 const INTRODUCTION = `# Mutants
 
-\`npm run matrix\` and \`npm run check -- --fix\` write this page.
+\`npm run matrix\` and \`npm test -- --update\` write this page.
 [Authoring](../../docs/authoring.md#run-the-mechanical-mutants) says how to update it.
 
-A *declared* mutant is a file in \`mutants/\`, and \`npm test programs\` checks that it is killed. A
-*mechanical* mutant is the solution with one statement deleted, or one of ${SAMPLE_SIZE} with a
-negated condition, a moved boundary, a dropped field or a dropped \`await\`. The last five columns
-count the mechanical ones. The scenarios of challenges count as killers.
+This page counts the *mechanical* mutants. Each is the solution with one statement deleted, or one
+of ${SAMPLE_SIZE} with a negated condition, a moved boundary, a dropped field or a dropped
+\`await\`. The scenarios of challenges count as killers. The hand-written mutants are the files in
+each lab's \`mutants/\`, and \`npm test mutants\` checks that they are all killed.
 
 A mutant is *killed* if it violates a rule or exceeds a time or memory limit. Losing points for a
 missed witness (coverage condition) isn't a kill.
@@ -134,13 +130,12 @@ and are not proofs.
 export function formatSummary(all: readonly LabMutants[]): string {
   const rows = all.map((one) => [
     one.lab.id,
-    one.declared,
     one.mutations.length,
     ...STATES.map((state) => listIds(one, state).length),
   ]);
   return [
     INTRODUCTION,
-    ...formatTable(['lab', 'declared', 'mechanical', ...STATES], rows),
+    ...formatTable(['lab', 'mutants', ...STATES], rows),
     '## Harmful survivors: bugs that keep their points\n',
     ...formatHarmful(all),
     '## Harmless survivors\n',
