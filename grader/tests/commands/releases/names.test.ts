@@ -1,7 +1,8 @@
+import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { findMissingNames } from '../../support/releases/public-names.ts';
-import { listReleases, readAdditions } from '../../support/releases/recording.ts';
+import { listReleases, readAdditions, readArchive } from '../../support/releases/recording.ts';
 
 const RELEASES = listReleases();
 const INVENTED = [
@@ -34,3 +35,13 @@ test('a missing name is reported, however deeply it is nested', () => {
     'solutions/lab1-rpc/moved.ts: createClient',
   ]);
 });
+
+test.each(['#kit', '#kit/lab1', '#kit/lab3', '#kit/mutant'])(
+  "the file that a 1.5.0 suite's tsconfig.json gives for %s has the same exports",
+  async (name) => {
+    const tsconfig = readArchive('40f10640')['released/suite-lab1/tsconfig.json'];
+    const [file] = JSON.parse(Buffer.from(tsconfig).toString()).compilerOptions.paths[name];
+    const older = await import(path.join(ROOT, 'released/suite-lab1', file));
+    expect({ ...older }).toEqual({ ...(await import(name)) });
+  },
+);

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { ROOT } from '../../../engine/paths.ts';
 import { linkPackages } from '../link-packages.ts';
-import { skipTypeCheck } from '../quick-start.ts';
+import { skipTypeCheck, useOneHost } from '../quick-start.ts';
 import { MISTAKE, typeCommand, unpackRelease, type Printed } from './recording.ts';
 import { editFile } from '../../../tools/edit-source.ts';
 
@@ -25,6 +25,7 @@ export class UpdatedClone {
     linkPackages(this.folder);
     fs.symlinkSync(path.join(ROOT, LIKE_NODE_MODULES), this.path(LIKE_NODE_MODULES), 'junction');
     skipTypeCheck(this.folder);
+    useOneHost(this.folder);
     this.#release = release;
     this.files = unpackRelease(release, this.folder);
   }

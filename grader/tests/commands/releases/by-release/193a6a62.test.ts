@@ -1,3 +1,3 @@
 import { testRelease } from './shared-tests.ts';
 
-testRelease('193a6a62');
+await testRelease('193a6a62');

@@ -1,3 +1,3 @@
 import { testRelease } from './shared-tests.ts';
 
-testRelease('39f4c184');
+await testRelease('39f4c184');

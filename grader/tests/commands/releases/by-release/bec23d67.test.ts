@@ -1,3 +1,3 @@
 import { testRelease } from './shared-tests.ts';
 
-testRelease('bec23d67');
+await testRelease('bec23d67');

@@ -1,3 +1,3 @@
 import { testRelease } from './shared-tests.ts';
 
-testRelease('cfa2c7c7');
+await testRelease('cfa2c7c7');

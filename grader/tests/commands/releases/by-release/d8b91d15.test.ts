@@ -1,3 +1,3 @@
 import { testRelease } from './shared-tests.ts';
 
-testRelease('d8b91d15');
+await testRelease('d8b91d15');

@@ -1,3 +1,3 @@
 import { testRelease } from './shared-tests.ts';
 
-testRelease('d9bd5dca');
+await testRelease('d9bd5dca');

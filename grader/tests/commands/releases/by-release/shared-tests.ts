@@ -12,10 +12,14 @@ import { listFields } from '../../../support/releases/public-words.ts';
 import {
   CLASS_WITH_DECISIONS,
   COMMANDS_FILE,
-  isRepeated,
+  JOB_ADDRESS,
+  LEGACY_SALTED_CLASS,
   LIKE_NODE,
+  OFFICIAL_GRADE,
+  OFFICIAL_REPORT_FILE,
   OWN_RULES,
   QUEUE_JOB_FILE,
+  QUEUE_SECRET,
   RARE_MISTAKE,
   readArchive,
   readList,
@@ -24,10 +28,10 @@ import {
   TERM,
   type RecordedCommand,
 } from '../../../support/releases/recording.ts';
+import { compareWithLater } from '../../../support/releases/repeated-code.ts';
+import { isTestedRelease, TESTED_LABS } from '../../../support/tested-labs.ts';
 import { UpdatedClone } from '../../../support/releases/updated-clone.ts';
 import { LABS } from '../../../../labs/index.ts';
-
-const LONG = 600_000;
 
 /** A pattern for the source files of a lab and of the labs it depends on. */
 const matchProgram = (lab: string): string =>
@@ -38,15 +42,21 @@ const matchProgram = (lab: string): string =>
 const scores = (text: string) => text.split('\n').map((row) => row.split(',').slice(0, 2));
 
 /** Registers the tests that run a release's programs and stored files on the current course. */
-export function testRelease(release: string): void {
+export async function testRelease(release: string): Promise<void> {
+  const isRepeated = await compareWithLater(release);
   const words = readList(release, 'words');
   // CI treats skipped tests as failures, so don't register tests for commands the release lacked.
   const ifOffered = (command: string, examples: readonly string[] = [command]) =>
     words.includes(`command ${command}`) ? examples : [];
   const labs = [...new Set(words.flatMap((word) => /^scenario (\w+)/.exec(word)?.[1] ?? []))];
-  /** Lists the labs whose program or `files` are new in this release. */
-  const listNew = (files: (lab: string) => string = matchProgram) =>
-    labs.filter((lab) => !isRepeated(release, new RegExp(`${matchProgram(lab)}|${files(lab)}`)));
+  const testedLabs = labs.filter((lab) => TESTED_LABS.some(({ id }) => id === lab));
+  /** Lists the labs whose program or `files` no later release has. */
+  const listUnique = (files: (lab: string) => string = matchProgram) =>
+    testedLabs.filter((lab) => !isRepeated(new RegExp(`${matchProgram(lab)}|${files(lab)}`)));
+  const since120 = words.filter((word) => word === 'rule lab7 agreement');
+  const since130 = words.filter((word) => word === 'flag grade --like-node');
+  const isSince150 = OFFICIAL_REPORT_FILE in readArchive(release);
+  const since150 = isSince150 ? [release] : [];
   let clone: UpdatedClone;
   beforeAll(() => void (clone = new UpdatedClone(release)));
   beforeEach(() => clone.reset());
@@ -58,10 +68,10 @@ export function testRelease(release: string): void {
     return JSON.parse(stdout) as GradeReport;
   }
 
-  test('all its open tests pass, unchanged', { timeout: LONG }, async () => {
+  test('all its open tests pass, unchanged', async () => {
     const all = clone.files.filter((file) => file.endsWith('.test.ts'));
     expect(all.length).toBeGreaterThan(labs.length * 3);
-    const tested = listNew((lab) => `^labs/${lab}-[^/]+/(?!play)`);
+    const tested = listUnique((lab) => `^labs/${lab}-[^/]+/(?!play)`);
     const repeated = labs.filter((lab) => !tested.includes(lab));
     const own = all.filter((file) => !repeated.some((lab) => file.startsWith(`labs/${lab}-`)));
     if (own.length === 0) return;
@@ -80,7 +90,7 @@ export function testRelease(release: string): void {
     expect([testResults.length, numPassedTests]).toEqual([own.length, numTotalTests]);
   });
 
-  test.each(listNew((lab) => `^released/scenarios-${lab}/`))(
+  test.each(listUnique((lab) => `^released/scenarios-${lab}/`))(
     'five of its %s scenarios pass, unchanged',
     async (lab) => {
       const { scenarios } = await grade(`${lab} --suites released/scenarios-${lab}`);
@@ -88,18 +98,64 @@ export function testRelease(release: string): void {
     },
   );
 
-  test.each(listNew())(
-    'its %s solution passes every current scenario',
-    async (lab) => {
-      const { scenarios, errors } = await grade(`${lab} --seeds 1`);
-      expect(errors).toBeUndefined();
-      expect(scenarios.length).toBeGreaterThan(20);
-      expect(scenarios.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
+  test.each(listUnique())('its %s solution passes every current scenario', async (lab) => {
+    const { scenarios, errors } = await grade(`${lab} --seeds 1`);
+    expect(errors).toBeUndefined();
+    expect(scenarios.length).toBeGreaterThan(20);
+    expect(scenarios.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
+  });
+
+  // The Lab 3 suite also has the guide's scenario, mutant and rule.
+  test.each(
+    ifOffered('suite', testedLabs).filter(
+      (lab) => !isRepeated(new RegExp(`^released/suite-${lab}/`)),
+    ),
+  )('its suite for %s passes suite check', async (lab) => {
+    expect(clone.read('released/suite-lab3/rules/index.ts')).toContain('small-messages');
+    const { stdout, stderr, code } = await clone.type(`suite check released/suite-${lab}`);
+    // Since 1.4.0, most new suites start without a mutant.
+    const hasMutants = clone.files.some((file) => file.includes(`/suite-${lab}/mutants/`));
+    expect(stdout + stderr).toMatch(
+      hasMutants
+        ? 'Every scenario kills a mutant, and every mutant is killed.'
+        : /^[^!✗]*all pass[^!✗]*$/,
+    );
+    if (lab === 'lab6' && hasMutants)
+      expect(stdout).toContain('! 6a-lost-messages rejects parts-a-to-d/slowest');
+    expect(code).toBe(0);
+  });
+
+  /** Lists Lab 7, unless a later release has its program and these folders too. */
+  const listUniqueLab7 = (folders: string) =>
+    listUnique(() => `^released/(${folders})/`).filter((lab) => lab === 'lab7');
+
+  test.each(listUniqueLab7('my-suite'))('its %s suite with custom rules passes', async () => {
+    const { code, stdout, stderr } = await clone.type(OWN_RULES[0]);
+    expect(code, stdout + stderr).toBe(0);
+  });
+
+  test.each(listUniqueLab7('tickets|tickets-suite'))('its custom %s rule finds a bug', async () => {
+    const { code, stdout } = await clone.type(OWN_RULES[1]);
+    expect(code).toBe(1);
+    // In the 1.2.0 suite, proof rows don't refer to events, so no source line is printed.
+    const next =
+      release === 'd8b91d15' ? 'Code that ran, [^]*propose' : 'returned at .*consensus.ts:12';
+    expect(stdout).toMatch(new RegExp(`n2  answers "ticket 1"\\s+${next}`));
+  });
+
+  test.each(since130.length > 0 ? listUniqueLab7('library|wrong-library') : [])(
+    'its --like-node libraries get the same verdicts in %s',
+    async () => {
+      const [correct, wrong] = [await clone.type(LIKE_NODE[0]), await clone.type(LIKE_NODE[1])];
+      expect(correct.code, correct.stdout + correct.stderr).toBe(0);
+      expect([wrong.code, wrong.stdout]).toEqual([1, expect.stringContaining('✗ linearizable')]);
     },
-    LONG,
   );
 
-  test('its commands keep their exit codes and JSON fields', { timeout: LONG }, async () => {
+  // The remaining tests are about stored files.
+  if (!isTestedRelease(release)) return;
+
+  test('its commands keep their exit codes and JSON fields', async () => {
     clone.makeMistake();
     for (const { line, code, fields } of JSON.parse(
       clone.read(COMMANDS_FILE),
@@ -179,30 +235,6 @@ export function testRelease(release: string): void {
     );
   });
 
-  // The Lab 3 suite also has the guide's scenario, mutant and rule.
-  test.each(
-    ifOffered('suite', [...new Set(['lab3', ...labs])]).filter(
-      (lab) => !isRepeated(release, new RegExp(`^released/suite-${lab}/`)),
-    ),
-  )(
-    'its suite for %s passes suite check',
-    async (lab) => {
-      expect(clone.read('released/suite-lab3/rules/index.ts')).toContain('small-messages');
-      const { stdout, stderr, code } = await clone.type(`suite check released/suite-${lab}`);
-      // Since 1.4.0, most new suites start without a mutant.
-      const hasMutants = clone.files.some((file) => file.includes(`/suite-${lab}/mutants/`));
-      expect(stdout + stderr).toMatch(
-        hasMutants
-          ? 'Every scenario kills a mutant, and every mutant is killed.'
-          : /^[^!✗]*all pass[^!✗]*$/,
-      );
-      if (lab === 'lab6' && hasMutants)
-        expect(stdout).toContain('! 6a-lost-messages rejects parts-a-to-d/slowest');
-      expect(code).toBe(0);
-    },
-    LONG,
-  );
-
   test.each(ifOffered('class'))('a class keeps its table and its journal', async () => {
     const [table, journal] = [
       clone.read('released/grades.csv'),
@@ -252,23 +284,14 @@ export function testRelease(release: string): void {
     },
   );
 
-  test.each(words.filter((word) => word === 'rule lab7 agreement'))(
-    'its suites with custom rules give the same verdicts, and their failure replays',
-    async () => {
-      const saved = clone.files.filter((file) => file.startsWith('.grades/suites/'));
-      expect(saved).toHaveLength(1);
-      const replayed = await clone.type(`replay ${saved[0]}`);
-      expect([replayed.code, replayed.stdout]).toEqual([1, expect.stringContaining('✗ unique')]);
-      const [sound, tickets] = [await clone.type(OWN_RULES[0]), await clone.type(OWN_RULES[1])];
-      expect([sound.code, tickets.code], sound.stdout + sound.stderr).toEqual([0, 1]);
-      // In the 1.2.0 suite, proof rows don't refer to events, so no source line is printed.
-      const next =
-        release === 'd8b91d15' ? 'Code that ran, [^]*propose' : 'returned at .*consensus.ts:12';
-      expect(tickets.stdout).toMatch(new RegExp(`n2  answers "ticket 1"\\s+${next}`));
-    },
-  );
+  test.each(since120)("a failure of its suite's custom rule replays", async () => {
+    const saved = clone.files.filter((file) => file.startsWith('.grades/suites/'));
+    expect(saved).toHaveLength(1);
+    const replayed = await clone.type(`replay ${saved[0]}`);
+    expect([replayed.code, replayed.stdout]).toEqual([1, expect.stringContaining('✗ unique')]);
+  });
 
-  test.each(words.filter((word) => word === 'rule lab7 agreement'))(
+  test.each(since120)(
     'its stamps and claims are read, and grading appends only changes',
     async () => {
       const readAll = () => ['stamps', 'claims'].map((one) => clone.read(`.grades/${one}.txt`));
@@ -283,20 +306,16 @@ export function testRelease(release: string): void {
     },
   );
 
-  const since130 = words.filter((word) => word === 'flag grade --like-node');
-
-  test.each(since130)('its --like-node libraries get the same verdicts, and replay', async () => {
-    const replayed = await clone.type('replay .grades/failures/7c-loss.json');
-    const [correct, wrong] = [await clone.type(LIKE_NODE[0]), await clone.type(LIKE_NODE[1])];
-    expect(correct.code, correct.stdout + correct.stderr).toBe(0);
-    for (const { code, stdout } of [replayed, wrong])
-      expect([code, stdout]).toEqual([1, expect.stringContaining('✗ linearizable')]);
+  test.each(since130)('a failure of its --like-node library replays', async () => {
+    const { code, stdout } = await clone.type('replay .grades/failures/7c-loss.json');
+    expect([code, stdout]).toEqual([1, expect.stringContaining('✗ linearizable')]);
   });
 
   test.each(since130)('a class reuses the salt in its ledger', async () => {
     const table = clone.read('released/salted.csv');
     const { code, stdout, stderr } = await clone.type(SALTED_CLASS);
     expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('Reusing --salt')]);
+    expect((stdout + stderr).includes('keeps its seeds')).toBe(!isSince150);
     const { flags } = JSON.parse(clone.read('released/salted.ledger.json'));
     expect(Object.values(flags)).toMatchObject([{ salt: 'pepper' }]);
     expect(scores(clone.read('released/salted.csv'))).toEqual(scores(table));
@@ -318,8 +337,10 @@ export function testRelease(release: string): void {
       );
     const before = readTables();
     const withoutSuite = SUITE_TERMS[0].replace(/ --suites.*/, '');
-    const refused = await clone.type(withoutSuite);
-    expect([refused.code, refused.stderr]).toEqual([2, expect.stringContaining('--suites')]);
+    // Only since 1.5.0 does the ledger say which suite filled a column.
+    const { code: first, stdout: out, stderr: error } = await clone.type(withoutSuite);
+    expect([first, readTables()], out + error).toEqual([isSince150 ? 0 : 2, before]);
+    if (!isSince150) expect(error).toContain('--suites');
     for (const line of [...SUITE_TERMS, withoutSuite]) {
       const { code, stdout, stderr } = await clone.type(line);
       expect([code, readTables()], stdout + stderr).toEqual([0, before]);
@@ -327,9 +348,26 @@ export function testRelease(release: string): void {
   });
 
   test.each(since140)('its queue job is graded with the suite that it carries', async () => {
-    const { suite, ...job } = unpack(JSON.parse(clone.read(QUEUE_JOB_FILE)), { kind: 'job' }, '');
+    const packed = JSON.parse(clone.read(QUEUE_JOB_FILE));
+    const { suite, ...job } = unpack(packed, JOB_ADDRESS, isSince150 ? QUEUE_SECRET : '');
     const result = await useQueuedSuite(suite, (one) => gradeJob(GradeJob.parse(job), 1, one));
     expect(result.scenarios.map(({ verdict }) => verdict)).toEqual(['pass']);
+  });
+
+  test.each(since150)('its salt selects the same seed, which its seed key replays', async () => {
+    clone.makeMistake();
+    const readReplay = (report: string) => JSON.parse(report).scenarios[0].failure.homeReplay;
+    const replay = readReplay(clone.read(OFFICIAL_REPORT_FILE));
+    expect(readReplay((await clone.type(OFFICIAL_GRADE)).stdout)).toBe(replay);
+    const { code, stdout } = await clone.type(replay.replace(/npm run (.*) -- /, '$1 '));
+    expect([code, stdout]).toEqual([1, expect.stringContaining('✗ leader-votes')]);
+  });
+
+  test.each(since150)('a column that it took over from 1.4.0 keeps the older seeds', async () => {
+    const table = clone.read('released/legacy-salted.csv');
+    const { code, stdout, stderr } = await clone.type(LEGACY_SALTED_CLASS);
+    expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('keeps its seeds')]);
+    expect(scores(clone.read('released/legacy-salted.csv'))).toEqual(scores(table));
   });
 
   test.each(ifOffered('cluster'))('a cluster resumes from its disks', async () => {

@@ -1,0 +1,3 @@
+import { testRelease } from './shared-tests.ts';
+
+await testRelease('40f10640');

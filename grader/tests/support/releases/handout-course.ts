@@ -1,0 +1,43 @@
+/**
+ * A release's handout contains almost the same packed course as its workspace. The handout's
+ * recording stores only the files that differ.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { unpackTar } from 'modern-tar';
+import type { Files } from '../../../cli/workspace/course-files.ts';
+import { writeArchive } from '../../../cli/workspace/pack-course.ts';
+import { COURSE_ARCHIVE } from '../../../cli/workspace/record.ts';
+import { readArchive, unpackRelease } from './recording.ts';
+
+async function readCourse(archive: string): Promise<Files> {
+  const entries = await unpackTar(gunzipSync(readArchive(archive)[COURSE_ARCHIVE] ?? ''));
+  return new Map(
+    entries.map(({ header, data }) => [
+      path.posix.relative('package', header.name),
+      Buffer.from(data ?? []),
+    ]),
+  );
+}
+
+/** Returns the files of a newly recorded handout, without what its workspace has too. */
+export async function omitSharedFiles(release: string): Promise<Record<string, Uint8Array>> {
+  const shared = await readCourse(`${release}.workspace`);
+  const course = await readCourse(`${release}.handout`);
+  const missing = [...shared.keys()].filter((file) => !course.has(file));
+  if (missing.length > 0) throw new Error(`Only the workspace has ${missing.join(', ')}.`);
+  const own = [...course].filter(([file, bytes]) => !shared.get(file)?.equals(bytes));
+  return {
+    ...readArchive(`${release}.handout`),
+    [COURSE_ARCHIVE]: await writeArchive(new Map(own)),
+  };
+}
+
+/** Unpacks a release's handout with its whole course. */
+export async function unpackHandout(release: string, folder: string): Promise<void> {
+  unpackRelease(`${release}.handout`, folder);
+  const shared = await readCourse(`${release}.workspace`);
+  const course = new Map([...shared, ...(await readCourse(`${release}.handout`))]);
+  fs.writeFileSync(path.join(folder, COURSE_ARCHIVE), await writeArchive(course));
+}

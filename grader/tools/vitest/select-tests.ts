@@ -1,0 +1,86 @@
+/** Chooses the test files for `npm test lab3` and `npm test -- --update`. */
+import path from 'node:path';
+import { LABS, type Lab } from '../../labs/index.ts';
+import type { FileTree } from '../check/tree.ts';
+
+/** Tells the slow tests that cover every lab to cover only the labs with these IDs. */
+export const TESTED_LABS_VARIABLE = 'TESTED_LABS';
+
+/**
+ * Slow tests of the engine and the commands that mention more labs than they depend on, each with
+ * the labs that select it. Of any other lab, they may use the IDs and the sample program, but not
+ * the wording or the points. A key is the start of a path in grader/tests/.
+ */
+export const NARROWED_TESTS: Readonly<Record<string, readonly string[]>> = {
+  'commands/class/command': [],
+  'commands/class/no-solutions': [],
+  'commands/class/queue': [],
+  'commands/class/random-terms': [],
+  'commands/class/similar-names': [],
+  'commands/cli/bad-input/keeping': [],
+  'commands/cli/bad-input/terminal': [],
+  'commands/cli/elective': ['lab6'],
+  'commands/cli/inspect': [],
+  'commands/cli/open-entry': [],
+  'commands/cli/prints': [],
+  'commands/cli/update/': [],
+  'commands/cli/workspace/': [],
+  'commands/cluster/command': [],
+  'commands/cluster/crash-test': [],
+  'commands/cluster/redis': [],
+  'commands/engine/faults/': [],
+  'commands/engine/suites/assertions': [],
+  'commands/engine/suites/extending': [],
+  'commands/engine/suites/mistakes': [],
+  'commands/formats/output': [],
+  'commands/releases/workspaces': ['lab1'],
+  'commands/site/browser/editor': ['lab1'],
+  'commands/site/browser/site': [],
+  'commands/tools/': [],
+  'programs/engine/cheats/controls': [],
+  'programs/engine/isolation/': [],
+};
+
+const SLOW_TEST = /^grader\/tests\/(programs|commands)\//;
+const LOOPS_OVER_LABS = /\bTESTED_LABS\b|\beach\(LABS\b|\bof LABS\b|\bLABS\.(flatMap|map|slice)\b/;
+const HAS_SNAPSHOT = /\b(toMatch\w*Snapshot|readRecorded)\(/;
+
+const listTestFiles = ({ files }: FileTree): string[] =>
+  files.filter((file) => /^grader\/.*\.test\.ts$/.test(file));
+
+/** Reads a test file together with the helpers that it imports, except the shared `support/`. */
+export function readWithHelpers(tree: FileTree, test: string): string {
+  const texts = new Map([[test, tree.read(test)]]);
+  for (const [file, text] of texts)
+    for (const [specifier] of text.matchAll(/(?<= from ')\.[^']+/g)) {
+      const helper = path.posix.join(path.posix.dirname(file), specifier);
+      if (SLOW_TEST.test(helper) && tree.files.includes(helper))
+        texts.set(helper, tree.read(helper));
+    }
+  return [...texts.values()].join('\n');
+}
+
+/** Whether a change to the lab can break the slow test in `file`. */
+function dependsOnLab(tree: FileTree, file: string, lab: Lab): boolean {
+  const named = LABS.filter(({ id }) => file.includes(id));
+  if (named.length > 0) {
+    // A later lab runs on this lab's solution and rules. Its digests show whether that matters.
+    const isBuiltOnLab = named.some(({ lower }) => lower.includes(lab));
+    return named.includes(lab) || (isBuiltOnLab && file.includes('/digests/'));
+  }
+  for (const [start, ids] of Object.entries(NARROWED_TESTS))
+    if (file.startsWith(`grader/tests/${start}`)) return ids.includes(lab.id);
+  const text = readWithHelpers(tree, file);
+  const labOrScenario = new RegExp(`${lab.id}|\\b${lab.id.replace('lab', '')}[a-e]-[a-z]`);
+  return labOrScenario.test(text) || LOOPS_OVER_LABS.test(text);
+}
+
+/** Lists the quick tests, and the slow ones that a change to one of `labs` can break. */
+export const selectLabTests = (tree: FileTree, labs: readonly Lab[]): string[] =>
+  listTestFiles(tree).filter(
+    (file) => !SLOW_TEST.test(file) || labs.some((lab) => dependsOnLab(tree, file, lab)),
+  );
+
+/** Lists those of `files` that `--update` can rewrite a snapshot for. */
+export const selectSnapshotTests = (tree: FileTree, files = listTestFiles(tree)): string[] =>
+  files.filter((file) => HAS_SNAPSHOT.test(readWithHelpers(tree, file)));
