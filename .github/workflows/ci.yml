@@ -61,7 +61,7 @@ jobs:
       - if: matrix.job == 'quick'
         run: |
           npm test
-          npm test labs/correct -- -t 'the solution scores all points'
+          npm test labs/digests
           npm run check
       - if: matrix.job == 'quick' && runner.os == 'Linux'
         run: .ci/test-as-student

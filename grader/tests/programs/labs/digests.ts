@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { hashText } from '#harness';
 
-/** The file with a lab solution's expected digests, which the tests in `correct/` check. */
+/** The file with a lab solution's expected digests, which the tests in `digests/` check. */
 export const findDigestFile = (lab: string): string =>
   path.join(import.meta.dirname, 'digests', `${lab}.txt`);
 

@@ -9,6 +9,7 @@ const labs = LABS.map(({ id }) => id);
 
 test.each([
   ['programs/labs/correct', labs],
+  ['programs/labs/digests', labs],
   ['programs/labs/mutants', labs],
   ['programs/labs/starting-points', labs],
   ['commands/releases/by-release', listReleases()],

@@ -1,0 +1,3 @@
+import { testSolution } from './shared-tests.ts';
+
+testSolution('lab5');
