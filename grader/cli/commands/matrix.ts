@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { readTarget } from '../args/targets.ts';
 import { openLabPool } from '../../engine/grade.ts';
-import { loadMutants } from '../../engine/programs/implementations.ts';
+import { loadMutants, type Mutant } from '../../engine/programs/implementations.ts';
 import { displayPath, GRADES_FOLDER, ROOT } from '../../engine/paths.ts';
 import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
 import { isKill } from '../../tools/matrix/records.ts';
@@ -108,13 +108,18 @@ async function runMechanicalMatrix(lab: Lab, flags: Flags<'matrix'>): Promise<nu
   return problems.length === 0 ? 0 : 1;
 }
 
-/** `npm run matrix lab1 -- --waits` checks that mutants are still caught when delays are added. */
-async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string): Promise<number> {
-  const { mutant: word = '', minutes = Infinity } = flags;
+/** Loads the mutants that `--mutant` selects. @throws UsageError if there are none */
+async function selectMutants(lab: Lab, word = ''): Promise<Mutant[]> {
   const mutants = (await loadMutants(lab)).filter(({ name }) => name.includes(word));
   if (mutants.length === 0)
     throw new UsageError(`No mutant of ${lab.id} has "${word}" in its name.`);
-  const all = listWaitingMutants(lab, mutants, salt);
+  return mutants;
+}
+
+/** `npm run matrix lab1 -- --waits` checks that mutants are still caught when delays are added. */
+async function runWaitingMatrix(lab: Lab, flags: Flags<'matrix'>, salt: string): Promise<number> {
+  const { minutes = Infinity } = flags;
+  const all = listWaitingMutants(lab, await selectMutants(lab, flags.mutant), salt);
   const until = Date.now() + minutes * 60_000;
   const pool = await openLabPool(lab, flags.jobs);
   const grader = new WaitingGrader(pool, lab, salt);
@@ -149,10 +154,11 @@ export async function matrixCommand({ words, flags }: CommandLine<'matrix'>): Pr
   if (flags.waits) return runWaitingMatrix(lab, flags, salt);
   if (flags.minutes)
     throw new UsageError('npm run matrix takes --minutes only with --mechanical or --waits.');
+  const mutants = await selectMutants(lab, flags.mutant);
   const pool = await openLabPool(lab, flags.jobs);
   const all: MutantResult[] = [];
   try {
-    for (const mutant of await loadMutants(lab)) {
+    for (const mutant of mutants) {
       const killed = await runMutant(pool, lab, mutant, 'all', salt);
       all.push(killed);
       const { killed: dead, matchesRule: named } = compareWithDeclaration(killed);
@@ -163,12 +169,15 @@ export async function matrixCommand({ words, flags }: CommandLine<'matrix'>): Pr
     pool.workers.end();
   }
   const file = path.join(GRADES_FOLDER, 'matrix', `${lab.id}.md`);
-  writeFileAtomic(file, formatMatrix(lab, all, salt));
+  // A whole table can take over an hour, so don't replace it with one for a few mutants.
+  const isWhole = flags.mutant === undefined;
+  if (isWhole) writeFileAtomic(file, formatMatrix(lab, all, salt));
   const alive = all.filter((one) => !compareWithDeclaration(one).killed);
   const named = all.filter((one) => compareWithDeclaration(one).matchesRule).length;
   console.log(
     `${all.length - alive.length} of ${all.length} killed as declared, ` +
-      `${named} named the declared rule; written to ${displayPath(file)}`,
+      `${named} named the declared rule; ` +
+      (isWhole ? `written to ${displayPath(file)}` : `to repeat this run, add --salt ${salt}`),
   );
   return alive.length === 0 ? 0 : 1;
 }
