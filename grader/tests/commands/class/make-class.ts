@@ -7,7 +7,7 @@ import { editSource } from '../../../tools/edit-source.ts';
 
 type Change = (file: string, text: string) => string;
 
-/** Creates a folder of Lab 1 submissions by applying each student's change to the solution. */
+/** Creates a folder of Lab 1 submissions by applying each student's change to a correct one. */
 export function makeClass(
   students: Readonly<Record<string, Change>>,
   top = createTestFolder('class-'),

@@ -23,6 +23,7 @@ import { writeTestSuite } from '../../support/write-test-suite.ts';
 import { bundleWorker } from './bundle-worker.ts';
 import { DATABASES } from './databases.ts';
 import { runCommand } from '../../../cli/main.ts';
+import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 
 for (const { name, missing } of DATABASES)
   if (missing !== undefined) reportMissingTool(`Tests of the queue on ${name}`, missing);
@@ -156,7 +157,7 @@ describe.for(DATABASES)('on $name', (one) => {
     const perform = async (): Promise<JobResult> => {
       if (isFirst) {
         isFirst = false;
-        await vi.waitUntil(() => rejections >= 3, 60_000);
+        await vi.waitUntil(() => rejections >= 3, TEST_TIMEOUT);
       } else if (rejections++ < 3) throw new wire.SignatureError('wrong secret');
       return SEVEN;
     };

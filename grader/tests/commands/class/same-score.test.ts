@@ -4,12 +4,13 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { makeFolder, runClass, within, zip } from '../../support/class/try-class.ts';
+import { readSampleFile } from '../../support/sample-program.ts';
 
-const SOLUTION = fs.readFileSync(path.join(ROOT, 'solutions/lab1-rpc/client.ts'), 'utf8');
+const CLIENT = readSampleFile('labs/lab1-rpc/client.ts');
 
 /** A correct client with three quirks: UTF-16, a mangled file name, and a JavaScript helper. */
 const FILES = {
-  'Client (1).ts': Buffer.from(`\uFEFF${SOLUTION}export { FIRST } from './waits';`, 'utf16le'),
+  'Client (1).ts': Buffer.from(`\uFEFF${CLIENT}export { FIRST } from './waits';`, 'utf16le'),
   'waits.js': 'export const FIRST = 50;',
 };
 

@@ -17,4 +17,4 @@ test('each command that should start from a bundle has one', async () => {
   const args = ['--input-type=module', '--eval', SCRIPT];
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: ROOT });
   expect(stdout).toBe('bench\n');
-}, 180_000);
+});

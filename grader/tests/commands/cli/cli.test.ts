@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { COURSE_TESTS } from '../../../cli/commands/tests.ts';
 import { displayPath, ROOT } from '../../../engine/paths.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
+import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 
 /** Runs the CLI in a child process. The status is null if it times out. */
 function run(...args: string[]): { status: number | null; out: string } {
@@ -14,7 +15,7 @@ function run(...args: string[]): { status: number | null; out: string } {
     cwd: ROOT,
     env,
     encoding: 'utf8',
-    timeout: 60_000,
+    timeout: TEST_TIMEOUT,
   });
   return { status, out: stdout + stderr };
 }

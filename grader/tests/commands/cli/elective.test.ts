@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { LABS } from '../../../labs/index.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
+import { readSampleFile } from '../../support/sample-program.ts';
 
 const LAB = 'labs/lab6-gossip';
 const TOTAL = 100 * LABS.filter(({ elective }) => !elective).length;
@@ -22,11 +23,11 @@ test('an elective is hidden until grading finds code in it', async () => {
   course.change('labs/lab7-project/register.ts', 'survives: []', "survives: ['loss']");
   expect(await run('grade --jobs 1')).toBe(before);
   expect(await run('progress')).not.toContain('Lab 6');
-}, 120_000);
+});
 
 test("a started elective is listed and suggested, but doesn't change the total", async () => {
   for (const file of ['gossip.ts', 'merge.ts'])
-    course.write(`${LAB}/${file}`, course.read(`solutions/lab6-gossip/${file}`));
+    course.write(`${LAB}/${file}`, readSampleFile(`${LAB}/${file}`));
   // Drop most scenarios, to speed up grading all labs.
   const manifest = 'grader/labs/lab6-gossip/lab.ts';
   course.change(manifest, /scenarios: \[\s*('6[a-c]-[\w-]+'),[^\]]*\]/g, 'scenarios: [$1]');
@@ -38,7 +39,7 @@ test("a started elective is listed and suggested, but doesn't change the total",
   expect(all).toMatch(new RegExp(`^Total +0/${TOTAL} +\\+\\d+/\\d+ elective$`, 'm'));
   expect(all).toContain('Next: npm run grade lab6c');
   expect(await run('progress')).toMatch(/^Lab 6 [^]*^Next: step \w+ .* of Lab 6/m);
-}, 120_000);
+});
 
 test('the best cost is kept when a later program costs more', async () => {
   const readCosts = async (flags = ''): Promise<number[]> => {
@@ -57,4 +58,4 @@ test('the best cost is kept when a later program costs more', async () => {
   // A run with fewer seeds may look cheaper, so its costs must not be recorded.
   await readCosts(' --seed 7');
   expect(course.read('.grades/costs.txt')).toBe(record);
-}, 120_000);
+});

@@ -12,6 +12,8 @@ import { ROOT } from '../../../engine/paths.ts';
 import { linkPackages } from '../../support/link-packages.ts';
 import { Folder } from './update/folders.ts';
 import { copyCourse, type } from './update/real-course.ts';
+import { readSampleFile } from '../../support/sample-program.ts';
+import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 
 const course = new Folder(ROOT);
 // The space and the accent are deliberate: source maps have to escape them.
@@ -21,7 +23,7 @@ const BREAKPOINT = 4;
 const PROGRAM = {
   [FILE]: 'export function mark() {\nlet reached = 2;\nreached++;\nreached++;\nreturn reached;\n}',
   'labs/lab1-rpc/client.ts': `import { mark } from './my café.ts'; mark();
-    ${course.read('solutions/lab1-rpc/client.ts')?.replaceAll('../../labs/lab1-rpc/', './')}`,
+    ${readSampleFile('labs/lab1-rpc/client.ts')}`,
 };
 
 type Entry = { name: string; program?: string; args: string[]; address: string; port: number };
@@ -65,7 +67,7 @@ async function debug(folder: Folder, start: string, entry: Entry): Promise<Set<s
     .createInterface(child.stderr)
     .on('line', (line) => line.match(/(?<=listening on )ws:\S+/)?.forEach(attach));
   if (!program) {
-    const listed = await vi.waitFor(() => fetch(`http://${address}:${port}/json`), 120_000);
+    const listed = await vi.waitFor(() => fetch(`http://${address}:${port}/json`), TEST_TIMEOUT);
     const [target] = (await listed.json()) as [{ webSocketDebuggerUrl: string }];
     attach(target.webSocketDebuggerUrl);
   }
@@ -77,22 +79,18 @@ async function debug(folder: Folder, start: string, entry: Entry): Promise<Set<s
 test.each([
   ['clone', 'grader/start.mjs'],
   ['workspace', '.course/start.mjs'],
-])(
-  'in a %s, each entry of launch.json stops at the right line',
-  async (kind, start) => {
-    const folder = Folder.create();
-    if (kind === 'clone') linkPackages(copyCourse(folder).top);
-    else expect([type(course, 'init', folder.top).code, type(folder, 'help').code]).toEqual([0, 0]);
-    const entries = readEntries(folder.write(PROGRAM));
-    expect(entries).not.toEqual([]);
-    for (const entry of entries) {
-      // VS Code needs these settings to treat source maps the way inspect-client.mjs does.
-      expect(entry).toMatchObject({ pauseForSourceMap: true, resolveSourceMapLocations: null });
-      expect(await debug(folder, start, entry), entry.name).toEqual(new Set([`${BREAKPOINT - 1}`]));
-    }
-  },
-  300_000,
-);
+])('in a %s, each entry of launch.json stops at the right line', async (kind, start) => {
+  const folder = Folder.create();
+  if (kind === 'clone') linkPackages(copyCourse(folder).top);
+  else expect([type(course, 'init', folder.top).code, type(folder, 'help').code]).toEqual([0, 0]);
+  const entries = readEntries(folder.write(PROGRAM));
+  expect(entries).not.toEqual([]);
+  for (const entry of entries) {
+    // VS Code needs these settings to treat source maps the way inspect-client.mjs does.
+    expect(entry).toMatchObject({ pauseForSourceMap: true, resolveSourceMapLocations: null });
+    expect(await debug(folder, start, entry), entry.name).toEqual(new Set([`${BREAKPOINT - 1}`]));
+  }
+});
 
 test('a replay reports that the debug port is in use', async () => {
   const other = net.createServer().listen(DEBUG_PORT, '127.0.0.1');

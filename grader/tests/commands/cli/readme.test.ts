@@ -10,7 +10,7 @@ const course = new Course();
 // The copy has a fixed version number, but the README shows the current one.
 course.write('package.json', fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
 
-test('the report in the README is what its command prints', async () => {
+test('the lab1 report in the README is what its command prints', async () => {
   const [, command = '', flags = '', printed = ''] =
     /<!-- Printed by: npm run (.*) -- (.*) -->\s+```text\n([\s\S]*?)```/.exec(README) ?? [];
   const { out } = await course.run([...command.split(' '), ...flags.split(' ')]);
@@ -19,4 +19,4 @@ test('the report in the README is what its command prints', async () => {
   const report = `${out.trim().replace(/$/m, node)}\n`;
   const current = README.replace(printed, () => report);
   expect(readRecorded('README.md', current), OUTDATED).toBe(current);
-}, 60_000);
+});

@@ -71,7 +71,6 @@ test.skipIf(isWindows)(
     expect(code).toBe(0);
     await waitForEnd(group);
   },
-  120_000,
 );
 
 test('when the watched step passes, an earlier one is checked again', async () => {
@@ -93,7 +92,7 @@ test('when the watched step passes, an earlier one is checked again', async () =
   await once(watching, 'close');
   expect(out).toMatch(/✗ .*1a-reused-arguments/);
   expect(await readProgress()).not.toContain('since your last edit');
-}, 120_000);
+});
 
 test("watch mode runs a suite's scenarios without revealing hidden ones", async () => {
   writeStandaloneSuite(findLab('lab1'), course.path('suite'));
@@ -104,31 +103,23 @@ test("watch mode runs a suite's scenarios without revealing hidden ones", async 
   await once(watching, 'close');
   expect(out).toContain('1 scenario is hidden but still scored.');
   expect(out).toMatch(/RPC: ([1-9]\d*)\/\1/);
-}, 120_000);
+});
 
-test.skipIf(isWindows)(
-  'Ctrl-C during the second look preserves the exit code',
-  async () => {
-    course.change(
-      'grader/engine/grading/second-look.ts',
-      'MIN_SEARCH_MS = 2000',
-      'MIN_SEARCH_MS = 600_000',
-    );
-    course.change(
-      'grader/cli/commands/grade/grade-request.ts',
-      /isWanted = .*/,
-      'isWanted = true;',
-    );
-    course.change(CLIENT, /$/, '// Other code turns the part green again.\n');
-    const grading = course.start(['grade', 'lab1a', '--jobs', '1']);
-    grading.stderr?.on('data', (data: Buffer) => {
-      if (data.includes('A second look at part A')) process.kill(-(grading.pid ?? 0), 'SIGINT');
-    });
-    const { code, out } = await collectOutput(grading);
-    expect(out).toMatch(/RPC: 25\/25\n[^]*A second look at part A/);
-    expect(code).toBe(0);
-    expect(course.read('.grades/scores.txt')).toContain('lab1A 25');
-    await waitForEnd(grading.pid ?? 0);
-  },
-  120_000,
-);
+test.skipIf(isWindows)('Ctrl-C during the second look preserves the exit code', async () => {
+  course.change(
+    'grader/engine/grading/second-look.ts',
+    'MIN_SEARCH_MS = 2000',
+    'MIN_SEARCH_MS = 600_000',
+  );
+  course.change('grader/cli/commands/grade/grade-request.ts', /isWanted = .*/, 'isWanted = true;');
+  course.change(CLIENT, /$/, '// Other code turns the part green again.\n');
+  const grading = course.start(['grade', 'lab1a', '--jobs', '1']);
+  grading.stderr?.on('data', (data: Buffer) => {
+    if (data.includes('A second look at part A')) process.kill(-(grading.pid ?? 0), 'SIGINT');
+  });
+  const { code, out } = await collectOutput(grading);
+  expect(out).toMatch(/RPC: 25\/25\n[^]*A second look at part A/);
+  expect(code).toBe(0);
+  expect(course.read('.grades/scores.txt')).toContain('lab1A 25');
+  await waitForEnd(grading.pid ?? 0);
+});

@@ -88,7 +88,7 @@ test.skipIf(!canSeeProcesses)(
     expect(command.out).toMatch(/The partition is healed.\n(n\d: .*\n)*All nodes have stopped.\n$/);
     expect(nodes.filter(isRunning)).toEqual([]);
     // esbuild exits on its own once it notices that the command has exited.
-    await expect.poll(() => children.filter(isRunning), { timeout: 10_000 }).toEqual([]);
+    await expect.poll(() => children.filter(isRunning)).toEqual([]);
   },
 );
 

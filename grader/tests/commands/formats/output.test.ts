@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { createSharedFolder } from '../../support/temp-folder.ts';
+import { findLine } from '../../support/find-line.ts';
 
 const folder = createSharedFolder('reports-');
 
@@ -34,7 +35,8 @@ test('an infinite loop stops its host, and the report locates the loop', () => {
   expect(grade('3b-no-majority', '--entry', entry, ...flags).status).toBe(1);
   const report = fs.readFileSync(file, 'utf8');
   expect(report).toMatch(/tests="1" failures="1" errors="0"/);
-  expect(report).toContain('hangs-when-used.ts:12');
+  const line = findLine(fs.readFileSync(entry, 'utf8'), 'while (');
+  expect(report).toContain(`hangs-when-used.ts:${line}`);
 });
 
 test('--verify confirms a matching report, or shows the first difference', () => {

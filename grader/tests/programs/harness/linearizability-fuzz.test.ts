@@ -8,7 +8,7 @@ import {
 } from '../../../tools/linearizability/random-history.ts';
 
 /** For a larger, different sample, run `npm run linearizable -- --fuzz 1000000`. */
-test('the checker and brute force agree on 200,000 small histories', { timeout: 600_000 }, () => {
+test('the checker and brute force agree on 200,000 small histories', () => {
   const { mismatch, linearizable } = fuzzChecker('agree', 200_000);
   expect(mismatch).toBeUndefined();
   expect(linearizable).toBeGreaterThan(50_000);

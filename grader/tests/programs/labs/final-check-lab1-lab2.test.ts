@@ -34,7 +34,6 @@ async function abandonBank(story: BankStory): Promise<void> {
   story.nemesis.beginFaultWhen(
     { event: 'send', node: 'bank', nth: 2 },
     { kind: 'crash', node: 'c1' },
-    60_000,
   );
 }
 

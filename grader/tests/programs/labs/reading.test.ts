@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { bundleSubmission, BundleError } from '../../../engine/loader/bundle-submission.ts';
-import { readSolution } from '../../support/cli/bad-input/course.ts';
+import { readSampleFile } from '../../support/sample-program.ts';
 import { createSharedFolder } from '../../support/temp-folder.ts';
 
 const inbox = createSharedFolder('inbox-');
@@ -13,7 +13,7 @@ beforeAll(() => {
 /** Bundles a submission with this index.ts, and returns the error or the bundled code. */
 async function read(index: string): Promise<string> {
   const folder = fs.mkdtempSync(path.join(inbox, 'one-'));
-  fs.writeFileSync(path.join(folder, 'client.ts'), readSolution('payments.ts'));
+  fs.writeFileSync(path.join(folder, 'client.ts'), readSampleFile('labs/lab1-rpc/payments.ts'));
   fs.writeFileSync(path.join(folder, 'index.ts'), index);
   try {
     return (await bundleSubmission(path.join(folder, 'index.ts'))).code;

@@ -4,6 +4,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { bundlePrograms } from '../../../engine/loader/host-bundle.ts';
 import { findKeptBundle, keepBundle } from '../../../engine/loader/kept-bundle.mjs';
 import { createTestFolder } from '../../support/temp-folder.ts';
+import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 
 /** A course with one source file and its bundle. */
 let root: string;
@@ -45,7 +46,7 @@ test('an edit is noticed even if it keeps the size and the modification time', a
   await vi.waitFor(() => {
     write('two');
     expect(find()).toBeUndefined();
-  }, 5000);
+  }, TEST_TIMEOUT);
 });
 
 test.each(['', 'co', 'c0de', '{}', 'null'])('a cache file with %j is ignored', (text) => {

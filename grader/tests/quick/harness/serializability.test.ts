@@ -3,16 +3,12 @@ import { TransactionChecker } from '#harness';
 import { fuzzTransactionChecker } from '../../../tools/serializability/fuzz.ts';
 
 /** For a larger, different sample, run `npm run linearizable -- --fuzz 200000`. */
-test(
-  'the checker and brute force agree on 5,000 histories of transactions',
-  { timeout: 120_000 },
-  () => {
-    const { mismatch, serializable } = fuzzTransactionChecker('agree', 5000);
-    expect(mismatch).toBeUndefined();
-    expect(serializable).toBeGreaterThan(2500);
-    expect(serializable).toBeLessThan(4500);
-  },
-);
+test('the checker and brute force agree on 5,000 histories of transactions', () => {
+  const { mismatch, serializable } = fuzzTransactionChecker('agree', 5000);
+  expect(mismatch).toBeUndefined();
+  expect(serializable).toBeGreaterThan(2500);
+  expect(serializable).toBeLessThan(4500);
+});
 
 test('two readers that see two writes in opposite orders form a cycle', () => {
   const checker = new TransactionChecker();

@@ -23,31 +23,25 @@ async function expectNoLoss(student: Folder, before: Texts, after: Texts): Promi
   expect(student.git('show', `HEAD:${CLIENT}`)).toBe('committed');
 }
 
-const LONG = 600_000;
-
-test(
-  'an update killed at any point loses nothing, and the next update finishes it',
-  async () => {
-    const { course, student } = createStudent();
-    const [before, after] = [student.readAll(), { ...course.readAll(), ...WORK }];
-    // Each run starts from the state that the earlier killed runs left behind.
-    for (let change = 1; student.read(PLAN) === undefined; change++) {
-      expect(student.readAll()).toEqual(before);
-      expect(updateUntilKilled(student, 'origin', change)).toBe(true);
-    }
-    let change = 1;
-    for (; change < 100; change++) {
-      const copy = student.copy();
-      const isKilled = finishUntilKilled(copy, change);
-      await expectNoLoss(copy, before, after);
-      if (!isKilled) break;
-    }
-    // The update makes at least 13 changes: eleven files, the git index and the branch.
-    expect(change).toBeGreaterThan(13);
-    expect(change).toBeLessThan(100);
-  },
-  LONG,
-);
+test('an update killed at any point loses nothing, and the next update finishes it', async () => {
+  const { course, student } = createStudent();
+  const [before, after] = [student.readAll(), { ...course.readAll(), ...WORK }];
+  // Each run starts from the state that the earlier killed runs left behind.
+  for (let change = 1; student.read(PLAN) === undefined; change++) {
+    expect(student.readAll()).toEqual(before);
+    expect(updateUntilKilled(student, 'origin', change)).toBe(true);
+  }
+  let change = 1;
+  for (; change < 100; change++) {
+    const copy = student.copy();
+    const isKilled = finishUntilKilled(copy, change);
+    await expectNoLoss(copy, before, after);
+    if (!isKilled) break;
+  }
+  // The update makes at least 13 changes: eleven files, the git index and the branch.
+  expect(change).toBeGreaterThan(13);
+  expect(change).toBeLessThan(100);
+});
 
 test('keeps edits and commits made after an interrupted update', async () => {
   const { course, student } = createStudent();

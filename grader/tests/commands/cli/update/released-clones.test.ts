@@ -27,8 +27,6 @@ function checkOut(release: string): Folder {
   return course;
 }
 
-const LONG = 600_000;
-
 test.each(listReleases())(
   'a clone of %s with a finished Lab 1 updates from a new clone, even if interrupted',
   (release) => {
@@ -56,5 +54,4 @@ test.each(listReleases())(
     );
     expect(type(student, 'update').out).toMatch(/^origin has nothing newer/);
   },
-  LONG,
 );

@@ -1,15 +1,13 @@
 /**
  * Tests that if a handout's suite extends a lab, students are graded with that suite by default.
  */
-import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { runCommand } from '../../../../cli/main.ts';
-import { solutionFolder } from '../../../../engine/paths.ts';
-import { findLab } from '../../../../labs/run-scenario.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 import { Folder } from '../update/folders.ts';
 import { type } from '../update/real-course.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
+import { readSampleFile } from '../../../support/sample-program.ts';
 
 const deposit = (step, amount) => `export default {
   title: 'a deposit arrives.', steps: ['${step}'], points: 10,
@@ -30,13 +28,9 @@ const SUITES = {
   'extra/scenarios/small.ts': deposit('A1', 1),
 };
 
-const SOLUTION = fs
-  .readFileSync(`${solutionFolder(findLab('lab1'))}/client.ts`, 'utf8')
-  .replaceAll('../../labs/lab1-rpc/', './');
-
 const corrupting = (amount) => ({
   'labs/lab1-rpc/client.ts': editSource(
-    SOLUTION,
+    readSampleFile('labs/lab1-rpc/client.ts'),
     'return { ...args };',
     `return (args as any).amount === ${amount} ? { ...args, amount: 7 } : { ...args };`,
   ),
@@ -49,7 +43,7 @@ async function init(...suites) {
   return folder;
 }
 
-test('grade, replay, hint and progress use the suite', { timeout: 300_000 }, async () => {
+test('grade, replay, hint and progress use the suite', async () => {
   const desk = Folder.create().write(SUITES);
   const student = await init(desk.path('exam'), desk.path('extra'));
   const run = (line) => type(student, ...line.split(' '));

@@ -65,16 +65,16 @@ it('produces the same bytes as a sequential run, even if a worker is killed', as
   await running.kill('w1');
   expect(await ended).toBeUndefined();
   expect(readOutput(job)).toEqual(expectedOutput(job));
-}, 60_000);
+});
 
 it('numbers matching lines relative to the file, not the piece', async () => {
   const job = planJob(9, { app: 'grep', pattern: 'word8' });
   expect(await (await startJob(job)).ended).toBeUndefined();
   expect([...readOutput(job).values()].join('')).toBe('input.txt:9 word8 every line word1\n');
-}, 60_000);
+});
 
 it("reports the missing step if the program isn't implemented yet", async () => {
   const { folder: lab } = findLab('lab2');
   const running = await startJob(planJob(1), path.resolve('labs', lab, 'index.ts'));
   expect(await running.ended).toMatchObject({ end: { type: 'bug', error: { step: 'A1' } } });
-}, 60_000);
+});

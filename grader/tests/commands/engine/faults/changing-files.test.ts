@@ -14,7 +14,7 @@ import { hashLabCode, trackCodeHash } from '../../../../engine/saved/pass-record
 import { loadSuite } from '../../../../engine/suites/load-suite.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
-import { readSolution } from '../../../../tools/browser/read-solution.ts';
+import { readSampleProgram } from '../../../support/sample-program.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
 import { writeTestSuite } from '../../../support/write-test-suite.ts';
 import { editFile } from '../../../../tools/edit-source.ts';
@@ -22,7 +22,10 @@ import { editFile } from '../../../../tools/edit-source.ts';
 afterEach(() => void vi.restoreAllMocks());
 
 const lab = findLab('lab1');
-const files = Object.entries(readSolution(lab)).map(([file, text]) => [path.basename(file), text]);
+const files = Object.entries(readSampleProgram(lab)).map(([file, text]) => [
+  path.basename(file),
+  text,
+]);
 const job = createJob(
   { lab },
   { lab1: Object.fromEntries(files) },

@@ -125,6 +125,5 @@ describe.each(DATABASES)('on $name', ({ name, missing, start }) => {
       expect(readTable(name)).toBe(undisturbed);
       expect(countGrades(name)).toBe(5);
     },
-    300_000,
   );
 });

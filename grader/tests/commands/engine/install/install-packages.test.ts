@@ -129,7 +129,7 @@ test("a killed command leaves no partial install, and doesn't block the next", a
   const folder = await createProject('killed');
   const { child, ended } = start(folder);
   await expect
-    .poll(() => fs.existsSync(path.join(folder, '.installing')), { interval: 5, timeout: 60_000 })
+    .poll(() => fs.existsSync(path.join(folder, '.installing')), { interval: 5 })
     .toBe(true);
   child.kill('SIGKILL');
   await ended;

@@ -10,10 +10,12 @@ import { BundleError } from '../../../../engine/loader/bundle-submission.ts';
 import { mutantFolder } from '../../../../engine/paths.ts';
 import { readSubmission } from '../../../../engine/programs/submission.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
+import { TESTED_LABS } from '../../../support/tested-labs.ts';
 import { runCommand } from '../../../../cli/main.ts';
 import { createTestFolder, writeFiles } from '../../../support/temp-folder.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
+import { findLine } from '../../../support/find-line.ts';
 
 const lab3 = LABS.find(({ id }) => id === 'lab3') as Lab;
 
@@ -31,19 +33,22 @@ function createSuite(
   return folder;
 }
 
-test.each(LABS)('a new suite for $id passes the solution, and kills its mutant', async (lab) => {
-  const suite = await loadSuite(createSuite(lab), LABS);
-  const [mutant] = await loadSuiteMutants(suite);
-  const pool = openSuitePool(suite);
-  onTestFinished(() => pool.workers.end());
-  const run = (entry: string) => finishGrade(grade({ target: { lab: suite.lab }, entry }, pool));
-  const [good, bad] = [await run(solutionEntry(lab)), await run(mutant?.entry ?? '')];
-  expect([...new Set(good.rows.map(({ verdict }) => verdict))]).toEqual(['pass']);
-  expect(bad.buildErrors).toBeUndefined();
-  expect(bad.rows.at(-1)?.failure?.violation?.rule).toBe(mutant?.declaration.rule);
-});
+test.each(TESTED_LABS)(
+  'a new suite for $id passes the solution, and kills its mutant',
+  async (lab) => {
+    const suite = await loadSuite(createSuite(lab), LABS);
+    const [mutant] = await loadSuiteMutants(suite);
+    const pool = openSuitePool(suite);
+    onTestFinished(() => pool.workers.end());
+    const run = (entry: string) => finishGrade(grade({ target: { lab: suite.lab }, entry }, pool));
+    const [good, bad] = [await run(solutionEntry(lab)), await run(mutant?.entry ?? '')];
+    expect([...new Set(good.rows.map(({ verdict }) => verdict))]).toEqual(['pass']);
+    expect(bad.buildErrors).toBeUndefined();
+    expect(bad.rows.at(-1)?.failure?.violation?.rule).toBe(mutant?.declaration.rule);
+  },
+);
 
-test.each(LABS.filter(({ example }) => !example.start))(
+test.each(TESTED_LABS.filter(({ example }) => !example.start))(
   'the solution passes the first test of $id',
   async (lab) => {
     const folder = path.join(createSuite(lab), 'starter');
@@ -63,35 +68,37 @@ const EXAMPLE = 'scenarios/3a-minority.ts';
 const toBoth = (manifest: string): string =>
   editSource(manifest, "['3a-minority']", "['3a-minority', '3a-mine']");
 
-/** Checks a suite with an edited copy of the example scenario, and returns that copy's result. */
-async function checkScenario(text: (example: string) => string) {
+/**
+ * Checks a suite with an edited copy of the example scenario. Returns that copy's problem, and the
+ * location of the edit.
+ */
+async function checkScenario(from: string | RegExp, to: string) {
   const folder = createSuite(lab3, { 'lab.ts': toBoth });
   const example = fs.readFileSync(path.join(folder, EXAMPLE), 'utf8');
-  fs.writeFileSync(path.join(folder, 'scenarios/3a-mine.ts'), text(example));
+  const edited = editSource(example, from, to);
+  fs.writeFileSync(path.join(folder, 'scenarios/3a-mine.ts'), edited);
   const suite = await loadSuite(folder, LABS);
   const lab = { ...suite.lab, seeds: { story: 1, swarm: 1 } };
   const { scenarios } = await checkSuite({ ...suite, lab }, []);
   expect(scenarios[0]).toMatchObject({ id: '3a-minority', rejected: [] });
   expect(scenarios[0]?.problem).toBeUndefined();
-  return scenarios[1];
+  return { problem: scenarios[1]?.problem, place: `scenarios/3a-mine.ts:${findLine(edited, to)}` };
 }
 
 describe('a scenario error is reported with its location, and the others still run', () => {
   test('a syntax error', async () => {
-    const found = await checkScenario((text) => editSource(text, 'steps: [', 'steps: = ['));
-    expect(found?.problem).toBe('scenarios/3a-mine.ts:4: Unexpected "=".');
+    const { problem, place } = await checkScenario('steps: [', 'steps: = [');
+    expect(problem).toBe(`${place}: Unexpected "=".`);
   });
 
   test('a missing or invalid field', async () => {
-    const found = await checkScenario((text) => editSource(text, 'points: 1', "points: 'one'"));
-    expect(found?.problem).toMatch(/^scenarios\/3a-mine\.ts:5: points: .*number/);
+    const { problem, place } = await checkScenario(/points: \d+/, "points: 'one'");
+    expect(problem).toMatch(new RegExp(`^${place}: points: .*number`));
   });
 
   test('a story that throws', async () => {
-    const found = await checkScenario((text) =>
-      editSource(text, 'story.startServers(', 'story.startServants('),
-    );
-    expect(found?.problem).toMatch(/^scenarios\/3a-mine\.ts:17: .*startServants is not a function/);
+    const { problem, place } = await checkScenario('story.startServers(', 'story.startServants(');
+    expect(problem).toMatch(new RegExp(`^${place}: .*startServants is not a function`));
   });
 
   test('a missing file', async () => {
@@ -172,7 +179,7 @@ test("replay finds the first failing run of a suite's scenario", async () => {
   expect(lines.join('\n')).toContain('✗ leader-votes (A2)');
   // This is a built-in scenario that the suite doesn't include.
   await expect(replay('3a-one-vote')).rejects.toThrow('There is no scenario "3a-one-vote"');
-}, 60_000);
+});
 
 test('a submission cannot import what a suite can', async () => {
   const folder = createTestFolder('submission-');

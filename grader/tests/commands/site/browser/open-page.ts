@@ -1,5 +1,5 @@
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeEach, expect, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeEach, expect, onTestFinished } from 'vitest';
 import {
   launchChromium,
   type Browser,
@@ -7,16 +7,13 @@ import {
   type PageOptions,
 } from '../../../../tools/browser/chromium.ts';
 import { reportMissingTool } from '../../../support/missing-tool.ts';
-
-/** A generous timeout in ms, because browsers are slow when many tests run at once. */
-export const BUSY_MACHINE = 300_000;
+import { TEST_TIMEOUT } from '../../../../tools/vitest/test-timeout.ts';
 
 /**
  * Launches a browser for a test file. If no browser is available, skips the file's tests and
  * returns the reason.
  */
 export async function useBrowser(): Promise<Browser | string> {
-  vi.setConfig({ testTimeout: BUSY_MACHINE });
   const browser = await launchChromium();
   if (typeof browser === 'string') {
     reportMissingTool('Tests in a browser', browser);
@@ -34,7 +31,7 @@ export async function openPage(
   if (typeof browser === 'string') throw new Error(browser);
   const { ready, fragment = '', ...rest } = options;
   const page = await browser.newPage(rest);
-  page.setDefaultTimeout(BUSY_MACHINE);
+  page.setDefaultTimeout(TEST_TIMEOUT);
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(error.message));
   page.on('console', (message) => {

@@ -5,7 +5,7 @@ export type Files = Readonly<Record<string, string>>;
 export const CLIENT = 'labs/lab1-rpc/client.ts';
 const SENDS = '    call.tries++;';
 
-/** Code to insert into the Lab 1 solution. */
+/** Code to insert into a correct Lab 1 program. */
 export type Change = {
   /** Inserted at the top of `client.ts`. */
   readonly top?: string;

@@ -1,14 +1,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { labFolder, solutionFolder } from '../../../../engine/paths.ts';
+import { labFolder } from '../../../../engine/paths.ts';
 import type { Lab } from '../../../../labs/index.ts';
 import type { HandedIn } from './handed-in.ts';
+import { readSampleFile, readSampleProgram } from '../../../support/sample-program.ts';
 
-/** Reads a file of a correct submission, from the given files or the solution. */
+/** Reads a file of a correct submission, from the given files or the sample program. */
 function right(lab: Lab, file: string): string {
   if (lab.given.includes(file)) return fs.readFileSync(path.join(labFolder(lab), file), 'utf8');
-  const text = fs.readFileSync(path.join(solutionFolder(lab), file), 'utf8');
-  return text.replaceAll(`../../labs/${lab.folder}/`, './');
+  return readSampleFile(`labs/${lab.folder}/${file}`);
 }
 
 /** Writes a correct submission to `folder`, with a cheat's changes. @returns its entry file */
@@ -17,7 +17,7 @@ export function handIn(
   folder: string,
   { change, entry = 'index.ts' }: Partial<HandedIn> = {},
 ): string {
-  const written = fs.readdirSync(solutionFolder(lab)).filter((file) => file.endsWith('.ts'));
+  const written = Object.keys(readSampleProgram(lab)).map((file) => path.basename(file));
   const names = [...lab.given, ...written];
   const all = Object.fromEntries(names.map((name) => [name, right(lab, name)]));
   const changed = change?.((file) => right(lab, file));

@@ -22,7 +22,7 @@ test('grading explores a short story, and reports any violation as a normal fail
   const replayed = await replayScenario(only, seed, { lab, entry });
   expect(replayed.trace?.run.digest).toBe(failure?.trace?.run.digest);
   expect(replayed.row.failure?.violation).toEqual(failure?.violation);
-}, 180_000);
+});
 
 const fail = (): never => {
   throw new Error('nothing was graded');
@@ -40,7 +40,7 @@ test('exploration adds the crash that exposes an unsaved vote', async () => {
   const kinds = failure?.failure?.shrunkRun?.faults.left.map(({ kind }) => kind);
   expect(kinds?.toSorted()).toEqual(['crash', 'forged', 'forged']);
   expect(failure?.failure?.savedPath).toBe('.grades/explored/3a-one-vote.json');
-}, 60_000);
+});
 
 test('the solution passes with every plan of at most two faults', async () => {
   const found = await exploreScenario('3b-gap', {
@@ -49,4 +49,4 @@ test('the solution passes with every plan of at most two faults', async () => {
     entry: solutionEntry(lab),
   });
   expect(found).toEqual({ doesPass: true, faultCount: 38, faultsPerPlan: 2, planCount: 741 });
-}, 60_000);
+});

@@ -9,13 +9,10 @@ import {
   type NamedPuzzle,
 } from '../../../../engine/puzzles/puzzles.ts';
 import { listDependencyLabs } from '../../../../engine/programs/dependency-labs.ts';
-import { LABS } from '../../../../labs/index.ts';
+import { TESTED_LABS } from '../../../support/tested-labs.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 
-/** The test timeout per part, in ms. A part has up to ten puzzles, each graded on one scenario. */
-const PART_TIMEOUT = 300_000;
-
-describe.each(LABS)('puzzles for $id', (lab) => {
+describe.each(TESTED_LABS)('puzzles for $id', (lab) => {
   const below = listDependencyLabs(lab).length > 0 ? ({ base: 'solution' } as const) : {};
   let pool: SuitePool;
   beforeAll(async () => {
@@ -56,6 +53,5 @@ describe.each(LABS)('puzzles for $id', (lab) => {
         expect([name, wrong.rule, corrected.rule]).toEqual([name, declaration.rule, 'pass']);
       }
     },
-    PART_TIMEOUT,
   );
 });

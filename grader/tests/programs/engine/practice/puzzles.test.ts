@@ -5,6 +5,7 @@ import { makePuzzle, readOverride } from '../../../../engine/puzzles/puzzle-sour
 import { findLab } from '../../../../labs/run-scenario.ts';
 import type { StepRecord } from '../../../../engine/saved/step-record.ts';
 import { LABS } from '../../../../labs/index.ts';
+import { TESTED_LABS } from '../../../support/tested-labs.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
 
 const SERVER = `/** Counts. */
@@ -135,9 +136,9 @@ test('each required part of Lab 3 has ten puzzles', async () => {
     const chosen = choosePuzzleParts({ lab, part }, record as StepRecord);
     expect((await listPuzzles(lab, chosen)).length).toBeGreaterThanOrEqual(MAX_PUZZLES);
   }
-}, 60_000);
+});
 
-test.each(LABS)('the puzzles of $id keep their numbers', async (lab) => {
+test.each(TESTED_LABS)('the puzzles of $id keep their numbers', async (lab) => {
   const puzzles = await listPuzzles(lab, lab.parts);
   expect(puzzles.map(({ name }) => name)).toEqual(listPuzzleNames(lab));
 });

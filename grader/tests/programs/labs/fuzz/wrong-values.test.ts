@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
-import { LABS } from '../../../../labs/index.ts';
+import { TESTED_LABS } from '../../../support/tested-labs.ts';
 import { fuzzLab, type FuzzedRun } from './fuzz-lab.ts';
+import { TEST_TIMEOUT } from '../../../../tools/vitest/test-timeout.ts';
 
 const scenarios = Number(process.env['FUZZ_SCENARIOS'] ?? 6);
 const seed = process.env['FUZZ_SEED'] ?? 'fuzz';
 
-test.each(LABS)(
+test.each(TESTED_LABS)(
   'in $id, a corrupted value may break a rule but never crashes the grader',
-  { timeout: scenarios * 30_000 },
+  { timeout: scenarios * TEST_TIMEOUT },
   async (lab) => {
     const runs: FuzzedRun[] = [];
     for await (const run of fuzzLab(lab, { seed, scenarios, runsPerScenario: 10, maxEvents: 700 }))

@@ -5,7 +5,8 @@ import { ROOT } from '../../../../engine/paths.ts';
 import { linkPackages } from '../../link-packages.ts';
 import { skipTypeCheck, WITHOUT_CERTIFICATES } from '../../quick-start.ts';
 import { createSharedFolder } from '../../temp-folder.ts';
-import { editFile, editSource } from '../../../../tools/edit-source.ts';
+import { editFile } from '../../../../tools/edit-source.ts';
+import { readSampleFile, readSampleProgram } from '../../sample-program.ts';
 
 /** A command's exit code and combined output. */
 export type CommandOutput = { readonly code: number | null; readonly out: string };
@@ -32,12 +33,10 @@ export class Course {
     // Reports include the version, so pin it to keep the expected output stable across releases.
     const about = this.read('package.json').replace(/"version": ".*"/, '"version": "1.5.0"');
     this.write('package.json', about);
-    for (const file of fs.readdirSync(path.join(ROOT, 'solutions/lab1-rpc')))
-      if (file.endsWith('.ts') && file !== 'index.ts')
-        this.write(`${LAB}/${file}`, readSolution(file));
-    this.write(`${LAB}/asking.ts`, readSolution('client.ts'));
-    const durable = editSource(readSolution('durable-client.ts'), "'./client.ts'", "'./asking.ts'");
-    this.write(`${LAB}/durable-client.ts`, durable);
+    for (const [file, text] of Object.entries(readSampleProgram({ folder: 'lab1-rpc' })))
+      this.write(file, text);
+    this.write(`${LAB}/asking.ts`, readSampleFile(`${LAB}/client.ts`));
+    this.change(`${LAB}/durable-client.ts`, "'./client.ts'", "'./asking.ts'");
   }
 
   path(file: string): string {
@@ -98,12 +97,6 @@ export class Course {
     return collectOutput(this.start(args, nodeFlags));
   }
 }
-
-/** Reads a solution file, with its imports rewritten for the student's lab folder. */
-export const readSolution = (file: string): string =>
-  fs
-    .readFileSync(path.join(ROOT, 'solutions/lab1-rpc', file), 'utf8')
-    .replaceAll('../../labs/lab1-rpc/', './');
 
 /** Progress lines, which appear only when a busy machine makes grading slow. */
 const PROGRESS_LINE = /^… (still grading|\|).*\n/gm;
