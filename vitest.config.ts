@@ -7,6 +7,8 @@ import path from 'node:path';
 import { defineConfig, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 import { allowMissingHelpers } from './grader/tools/vitest/allow-missing-helpers.ts';
+import { GENERATED_FILE_TESTS } from './grader/tools/vitest/generated-file-tests.ts';
+import { TEST_TIMEOUT } from './grader/tools/vitest/test-timeout.ts';
 
 const inCourse = (file: string): string => path.join(import.meta.dirname, file);
 
@@ -25,9 +27,10 @@ const defineTier = (name: string, settings: TestUserConfig): { test: TestUserCon
     include: [`grader/tests/${name}/**/*.test.ts`],
     // Loading the course takes longer than most test files, so they share a process.
     isolate: false,
-    // These only stop a test that hangs. A busy machine must not reach them.
-    testTimeout: 900_000,
-    hookTimeout: 900_000,
+    testTimeout: TEST_TIMEOUT,
+    hookTimeout: TEST_TIMEOUT,
+    setupFiles: 'grader/tests/support/reject-short-timeouts.ts',
+    expect: { poll: { timeout: TEST_TIMEOUT } },
     env: {
       // Without this, reports fall back to ASCII in a plain Windows console.
       TERM_PROGRAM: 'vitest',
@@ -71,12 +74,16 @@ const ALL_TESTS: TestUserConfig = {
         '#lab4': inCourse('solutions/lab4-kv/index.ts'),
       },
     }),
+    defineTier('generated', { include: GENERATED_FILE_TESTS }),
     defineTier('programs', {
-      exclude: [REPLACES_FILES],
+      exclude: [REPLACES_FILES, ...GENERATED_FILE_TESTS],
       globalSetup: 'grader/tests/programs/install-packages.ts',
     }),
     defineTier('open tests', { include: [REPLACES_FILES], isolate: true }),
-    defineTier('commands', { globalSetup: 'grader/tests/commands/install-packages.ts' }),
+    defineTier('commands', {
+      exclude: GENERATED_FILE_TESTS,
+      globalSetup: 'grader/tests/commands/install-packages.ts',
+    }),
   ],
 };
 

@@ -6,8 +6,14 @@ import {
   listModifiedHarnessFiles,
   RESTORE_COMMAND,
 } from '../../engine/programs/provided-files.ts';
-import { LABS } from '../../labs/index.ts';
+import { LABS, type Lab } from '../../labs/index.ts';
 import { nameTestedProgram } from '../../labs/tested-program.ts';
+import { readTree } from '../../tools/check/tree.ts';
+import {
+  selectLabTests,
+  selectSnapshotTests,
+  TESTED_LABS_VARIABLE,
+} from '../../tools/vitest/select-tests.ts';
 import { findTypedEntry } from '../args/typed-entry.ts';
 import { runNodeScript, canonicalizePath } from '../terminal/run-node-script.ts';
 import type { CommandLine } from './declarations/index.ts';
@@ -35,41 +41,61 @@ export async function openCommand({ words, flags }: CommandLine<'open'>): Promis
 /** Every project in vitest.config.ts except the student's open tests. */
 export const COURSE_TESTS = '--project=!labs';
 
-const HAS_SNAPSHOT = /\b(toMatch\w*Snapshot|readRecorded)\(/;
+const runCommand = (...args: string[]): Promise<number> =>
+  runNodeScript(path.join(ROOT, 'grader/start.mjs'), args);
 
-/** Regenerates the snapshots of all tiers, and the program output that pages quote. */
-async function updateSnapshots(): Promise<number> {
-  const tree = (await import('../../tools/check/tree.ts')).readTree(ROOT);
-  const tests = tree.files
-    .filter((file) => /^grader\/.*[.-]tests?\.ts$/.test(file) && HAS_SNAPSHOT.test(tree.read(file)))
-    .map((file) => file.replace('shared-tests.ts', ''));
-  const check = (...args: string[]): Promise<number> =>
-    runNodeScript(path.join(ROOT, 'grader/start.mjs'), ['check', ...args]);
+/** @param labs if there are any, tests that cover every lab cover only these */
+const runTests = (args: readonly string[], labs: readonly Lab[]): Promise<number> =>
+  runNodeScript(VITEST, ['run', ...args], {
+    [TESTED_LABS_VARIABLE]: labs.map(({ id }) => id).join(' '),
+  });
+
+/** Runs the mechanical mutants that have no result, as happens after an edit to a solution. */
+async function runNewMutants(labs: readonly Lab[]): Promise<number[]> {
+  const { listIds, readLabMutants } = await import('../../tools/matrix/summary.ts');
+  const codes: number[] = [];
+  for (const lab of labs)
+    if (listIds(await readLabMutants(lab), 'not run').length > 0)
+      codes.push(await runCommand('matrix', lab.id, '--mechanical'));
+  return codes;
+}
+
+/** Regenerates every generated file except the originals, or only those that `labs` affect. */
+async function regenerateFiles(labs: readonly Lab[]): Promise<number> {
   // Stop if the skeletons were edited. The docs quote them, and would pick up a student's work.
-  if ((await check('originals')) !== 0) {
+  if ((await runCommand('check', 'originals')) !== 0) {
     console.error('Nothing was updated.');
     return 1;
   }
+  const tree = readTree(ROOT);
+  const tests = selectSnapshotTests(tree, labs.length > 0 ? selectLabTests(tree, labs) : undefined);
   return Math.max(
-    await check('snippets', 'figures', 'mutants', 'story-api', 'commands', '--fix'),
-    await runNodeScript(VITEST, ['run', COURSE_TESTS, ...tests, '--update']),
+    ...(await runNewMutants(labs.length > 0 ? labs : LABS)),
+    await runCommand('check', 'snippets', 'figures', 'mutants', 'story-api', 'commands', '--fix'),
+    await runTests([COURSE_TESTS, ...tests, '--update'], labs),
   );
 }
 
 /**
  * `npm test` runs the quick tier of the course's tests. Arguments select files from any tier by
- * path, and `all` selects every file. In a workspace, it runs the open tests and the student's own.
+ * path, a lab selects the tests that depend on it, and `all` selects every file. In a workspace, it
+ * runs the open tests and the student's own.
  */
 export async function testCommand({ words: args }: CommandLine<'test'>): Promise<number> {
   const options = args.filter((arg) => arg !== 'all');
   if (WORKSPACE !== ROOT) return runNodeScript(VITEST, ['run', ...options]);
   if (args[0] === 'windows')
     return (await import('../../tools/windows/test-on-windows.ts')).testOnWindows(args.slice(1));
-  if (args.length === 1 && ['--update', '-u'].includes(args[0] ?? '')) return updateSnapshots();
+  const labs = LABS.filter(({ id }) => args.includes(id));
+  const others = args.filter((arg) => !labs.some(({ id }) => id === arg));
+  if (['--update', '-u'].includes(others.join(' '))) return regenerateFiles(labs);
   const hasProject = args.some((arg) => arg.startsWith('--project'));
   const isQuick = !hasProject && args.every((arg) => arg.startsWith('-'));
   const project = hasProject ? [] : [isQuick ? '--project=quick' : COURSE_TESTS];
-  const code = await runNodeScript(VITEST, ['run', ...project, ...options]);
+  const selected = labs.length > 0 ? selectLabTests(readTree(ROOT), labs) : [];
+  // A word such as `shrink` asks for whole files, even next to a lab.
+  const hasOnlyLabs = others[0]?.startsWith('-') ?? true;
+  const code = await runTests([...project, ...selected, ...options], hasOnlyLabs ? labs : []);
   if (isQuick)
     console.log(
       'These quick tests check the course itself; `npm test all` adds the slow ones.\n' +

@@ -21,6 +21,9 @@ export const MAINTAINER_COMMANDS = {
     needs: 'labs',
     examples: [
       ['', 'the quick tests: rules, harness and formats'],
+      ['lab3', 'the tests that a change to this lab can break'],
+      ['-- --update', 'regenerate the generated files'],
+      ['lab3 -- --update', 'only those that this lab affects'],
       ['programs', 'grade solutions, mutants, starting points and cheats'],
       ['commands', 'end-to-end tests of commands, browsers and databases'],
       ['all', 'every test, as CI does'],
@@ -48,6 +51,7 @@ export const MAINTAINER_COMMANDS = {
     needs: 'clone',
     examples: [
       ['lab1', 'the hand-written mutants'],
+      ['lab1 -- --mutant no-retry', 'only those with this word in their name'],
       ['lab1 -- --mechanical', 'automatically generated mutants'],
       ['lab1 -- --waits', 'mutants with delays inserted'],
     ],
@@ -57,7 +61,7 @@ export const MAINTAINER_COMMANDS = {
       jobs,
       mechanical: { description: 'run automatically generated mutants' },
       waits: { description: 'check that no mutant evades detection by waiting' },
-      mutant: { value: 'WORD', description: 'with --waits: only mutants with WORD in their name' },
+      mutant: { value: 'WORD', description: 'run only the mutants with WORD in their name' },
       minutes,
     },
     conflicts: [
@@ -68,8 +72,8 @@ export const MAINTAINER_COMMANDS = {
       },
       {
         flag: 'mutant',
-        needs: 'waits',
-        sentence: 'npm run matrix takes --mutant only with --waits.',
+        excludes: 'mechanical',
+        sentence: "--mutant selects hand-written mutants, so it can't be used with --mechanical.",
       },
       {
         flag: 'waits',
