@@ -4,7 +4,7 @@ import { bundleArchive, compareWithLater } from '../../support/releases/repeated
 import { listReleases } from '../../support/releases/recording.ts';
 
 const SUITE = {
-  'suite/lab.ts': "import { n } from './n.ts'; import { unused } from '#kit'; export default n;",
+  'suite/lab.ts': "import { n } from './n.ts'; import { f } from '#kit'; export default f(n);",
   'suite/n.ts': 'export const n = 1;',
   'suite/tsconfig.json': '{}',
   'suite/data.txt': 'a',
@@ -26,9 +26,9 @@ test('comments, types, layout and tsconfig.json make no difference', async () =>
 test.each([
   ['an imported value', 'suite/lab.ts', { 'suite/n.ts': 'export const n = 2;' }],
   [
-    'an unused import',
+    'a name from the course',
     'suite/lab.ts',
-    { 'suite/lab.ts': SUITE['suite/lab.ts'].replace('unused', 'gone') },
+    { 'suite/lab.ts': SUITE['suite/lab.ts'].replace('{ f }', '{ g as f }') },
   ],
   ['a data file', 'suite/data.txt', { 'suite/data.txt': 'b' }],
 ])('%s makes a difference to %s', async (_, file, changes) => {

@@ -32,8 +32,6 @@ export async function bundleArchive(archive: Archive): Promise<Archive> {
     bundle: true,
     format: 'esm',
     minifyWhitespace: true,
-    // Keep unused imports, since each must still exist.
-    tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
     plugins: [loadFrom(archive)],
     logLevel: 'silent',
   });

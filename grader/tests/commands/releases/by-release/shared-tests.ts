@@ -277,7 +277,9 @@ export async function testRelease(release: string): Promise<void> {
       fs.rmSync(clone.path('released/submissions'), { recursive: true });
       fs.appendFileSync(clone.path('released/term.decisions.csv'), ',ada,on time,,2026-03-06,,\n');
       const { code, stdout, stderr } = await clone.type(TERM.at(-1) ?? '');
-      expect(code, stdout + stderr).toBe(0);
+      // A ledger that records the course version shows that the deleted attempts need a regrade.
+      expect(code, stdout + stderr).toBe(isSince150 ? 1 : 0);
+      expect((stdout + stderr).includes('from different versions of the tests')).toBe(isSince150);
       expect(readScores()).toEqual(['ada,5', 'bob,1', 'cy,4.5']);
       const kept = JSON.parse(clone.read('released/term.ledger.json')).entries;
       expect(kept.slice(0, 2)).toEqual(entries.slice(0, 2));
