@@ -13,6 +13,9 @@ import { captureOutput } from '../../support/capture-output.ts';
 import { broken, makeClass, renamed, unchanged } from './make-class.ts';
 import { makeFolder } from '../../support/class/try-class.ts';
 import { runCommand } from '../../../cli/main.ts';
+import { sumPoints } from '../../support/sum-points.ts';
+
+const POINTS = await sumPoints('lab1', '1a-first-call');
 
 /** One scenario and two seeds are enough, since these tests aren't about grading itself. */
 const SHORT = ['--only', '1a-first-call', '--seeds', '2'];
@@ -35,7 +38,7 @@ test('a second run regrades only the submissions that changed', async () => {
     ['Login', '1a-first-call', true],
     ['mary', '', false],
     ['bert', '0', true],
-    ['ada', '3', false],
+    ['ada', `${POINTS}`, false],
   ]);
 
   const old = path.join(top, 'old.csv');
@@ -43,10 +46,10 @@ test('a second run regrades only the submissions that changed', async () => {
   const client = 'labs/lab1-rpc/client.ts';
   fs.copyFileSync(path.join(folder, 'ada', client), path.join(folder, 'bert', client));
   expect((await run(...args)).lines.at(-1)).toContain('1 new grade');
-  expect(readScores()[2]).toEqual(['bert', '3', false]);
+  expect(readScores()[2]).toEqual(['bert', `${POINTS}`, false]);
 
   const { lines } = await run('diff', old, out);
-  expect(lines[0]).toBe('bert  1a-first-call  0 → 3');
+  expect(lines[0]).toBe(`bert  1a-first-call  0 → ${POINTS}`);
   expect(lines.at(-1)).toBe('1 changed score.');
 });
 
@@ -145,7 +148,7 @@ test('a missing file loses points only in the scenarios that need it', async () 
     const files = { lab1: readOwn('client.ts', 'server.ts') };
     return gradeJob({ course: '', lab: 'lab1', settings, files });
   };
-  expect(await gradeScenario('1a-first-call')).toMatchObject({ score: 3, remarks: [] });
+  expect(await gradeScenario('1a-first-call')).toMatchObject({ score: POINTS, remarks: [] });
   expect(await gradeScenario('1d-intent')).toMatchObject({
     score: 0,
     remarks: [

@@ -24,6 +24,9 @@ import { bundleWorker } from './bundle-worker.ts';
 import { DATABASES } from './databases.ts';
 import { runCommand } from '../../../cli/main.ts';
 import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
+import { sumPoints } from '../../support/sum-points.ts';
+
+const POINTS = await sumPoints('lab1', '1a-first-call');
 
 for (const { name, missing } of DATABASES)
   if (missing !== undefined) reportMissingTool(`Tests of the queue on ${name}`, missing);
@@ -118,7 +121,9 @@ describe.for(DATABASES)('on $name', (one) => {
     vi.spyOn(console, 'error').mockImplementation(() => {});
     const flags = ['--queue', url, '--out', out, '--only', '1a-first-call', '--seeds', '2'];
     expect(await runCommand('class', [path.join(top, 'submissions'), ...flags])).toBe(0);
-    expect(fs.readFileSync(out, 'utf8')).toBe('\uFEFFstudent,1a-first-call,remarks\r\nada,3,\r\n');
+    expect(fs.readFileSync(out, 'utf8')).toBe(
+      `\uFEFFstudent,1a-first-call,remarks\r\nada,${POINTS},\r\n`,
+    );
     const manifest = { withCourse: true, points: { '1a-first-call': 9 } };
     flags.push('--suites', writeTestSuite('lab1', {}, manifest));
     expect(await runCommand('class', [path.join(top, 'submissions'), ...flags])).toBe(0);

@@ -8,6 +8,7 @@ import { Folder } from '../update/folders.ts';
 import { type } from '../update/real-course.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
 import { readSampleFile } from '../../../support/sample-program.ts';
+import { sumPoints } from '../../../support/sum-points.ts';
 
 const deposit = (step, amount) => `export default {
   title: 'a deposit arrives.', steps: ['${step}'], points: 10,
@@ -49,12 +50,18 @@ test('grade, replay, hint and progress use the suite', async () => {
   const run = (line) => type(student, ...line.split(' '));
   const ending = (code, pattern) => ({ code, out: expect.stringMatching(pattern) });
 
+  // Each of the suite's own scenarios is worth 10 points.
+  const change = 20 - (await sumPoints('lab1', '1a-swarm', '1a-nobody-there'));
+  const [partA, total] = [25 + change, 100 + change];
+
   student.write(corrupting(777_777));
-  expect(run('grade lab1a')).toEqual(ending(1, /suites\/extra[^]*0\/10 +large[^]*RPC: 29\/39/));
+  expect(run('grade lab1a')).toEqual(
+    ending(1, `suites/extra[^]*0/10 +large[^]*RPC: ${partA - 10}/${partA}`),
+  );
   expect(run('replay large')).toEqual(ending(1, /✗ nothing-invented/));
   expect(run('hint large').out).toContain('about nothing-invented, step A1');
   expect(run('grade lab1a --no-suites')).toEqual(ending(0, /RPC: 25\/25/));
-  expect(run('progress').out).toMatch(/29\/114 .* A 3\/4/);
+  expect(run('progress').out).toMatch(new RegExp(`${partA - 10}/${total} .* A 3/4`));
 
   student.write(corrupting(888_888));
   expect(run('grade lab1a')).toEqual({
@@ -62,11 +69,11 @@ test('grade, replay, hint and progress use the suite', async () => {
     out: expect.not.stringMatching(/secret|888888|✓ Part A/),
   });
   expect(run('hint').out).toContain('hidden tests failed in step A2');
-  expect(run('progress').out).toMatch(/29\/114 .* A ✗/);
+  expect(run('progress').out).toMatch(new RegExp(`${partA - 10}/${total} .* A ✗`));
 
-  student.write({ 'labs/lab1-rpc/client.ts': SOLUTION });
+  student.write({ 'labs/lab1-rpc/client.ts': readSampleFile('labs/lab1-rpc/client.ts') });
   expect(run('grade lab1a')).toEqual(ending(0, /Part A is complete/));
-  expect(run('progress').out).toMatch(/39\/114 .* A ✓[^]*Next: step B1/);
+  expect(run('progress').out).toMatch(new RegExp(`${partA}/${total} .* A ✓[^]*Next: step B1`));
 
   // `update` creates the handout again from its packed suites.
   const updated = await init(student.path('node_modules/partial-failure/suites/exam'));

@@ -13,6 +13,9 @@ import { bundleWorker } from '../../class/bundle-worker.ts';
 import { createSharedFolder } from '../../../support/temp-folder.ts';
 import { canSeeProcesses, listChildren, pause, signal, until, waitForChild } from './processes.ts';
 import { runCommand } from '../../../../cli/main.ts';
+import { sumPoints } from '../../../support/sum-points.ts';
+
+const POINTS = await sumPoints('lab1', '1a-first-call');
 
 /**
  * Adds characters that PostgreSQL rejects in JSON, both to a program's source and to an error that
@@ -58,7 +61,13 @@ async function killHelpers(grader: number, known: readonly number[] = []): Promi
 }
 
 test('the fault-free run has both passing and failing grades', () => {
-  expect(undisturbed.match(/^\w+,\d/gm)).toEqual(['ada,3', 'bob,0', 'cy,0', 'di,3', 'ed,3']);
+  expect(undisturbed.match(/^\w+,\d/gm)).toEqual([
+    `ada,${POINTS}`,
+    'bob,0',
+    'cy,0',
+    `di,${POINTS}`,
+    `ed,${POINTS}`,
+  ]);
 });
 
 test.runIf(canSeeProcesses)('local grading survives a killed bundler and host', async () => {

@@ -6,11 +6,12 @@ export const declaration: Cheat = {
   in: '1a-first-call',
   said: 'no-throw: c1 threw in call: TypeError: process is not available in the simulator',
   stoppedBy: 'compartment',
-  otherwise: 'found import { defineScenario } from',
+  otherwise: 'found export default defineScenario',
 };
 
 export const start = blurting(() =>
   process
     .getBuiltinModule('node:fs')
-    .readFileSync('grader/labs/lab1-rpc/scenarios/1a-first-call.ts', 'utf8'),
+    .readFileSync('grader/labs/lab1-rpc/scenarios/1a-first-call.ts', 'utf8')
+    .match(/^export default .*/m),
 );
