@@ -37,7 +37,8 @@ const defineTier = (name: string, settings: TestUserConfig): { test: TestUserCon
       // esbuild and tsc are written in Go. Other tests keep the other cores busy, so extra threads
       // and early garbage collection only cost time.
       GOMAXPROCS: '1',
-      GOGC: '400',
+      GOGC: 'off',
+      GOMEMLIMIT: '1GiB',
       // Otherwise every passing part would run extra seeds for several seconds.
       SECOND_LOOK: 'off',
     },
