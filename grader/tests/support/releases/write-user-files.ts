@@ -39,9 +39,10 @@ const SCENARIO_COUNT = 5;
 function addScenarios(files: UserFiles, root: string, lab: string): void {
   const folders = [`grader/labs/${lab}/scenarios`, `grader/suites/${lab}`];
   const folder = folders.find((one) => fs.existsSync(path.join(root, one))) ?? '';
-  const stories = list(root, folder).filter((name) =>
-    /shape: 'story'|defineWorld\(/.test(read(root, folder, name)),
-  );
+  const stories = list(root, folder)
+    .filter((name) => /shape: 'story'|defineWorld\(/.test(read(root, folder, name)))
+    // A suite's own scenarios need whole points.
+    .filter((name) => !/points: \d+\./.test(read(root, folder, name)));
   const suite = `released/scenarios-${lab.slice(0, 4)}`;
   const parts: Record<string, string[]> = {};
   for (let i = 0; i < SCENARIO_COUNT; i++) {
