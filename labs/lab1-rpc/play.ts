@@ -13,6 +13,7 @@ import { middleman } from './plays/middleman.ts';
 import { network } from './plays/network.ts';
 import { order } from './plays/order.ts';
 import { serverCrash } from './plays/server-crash.ts';
+import { snapshot } from './plays/snapshot.ts';
 import { splitting } from './plays/splitting.ts';
 
 /** Listed in the order that the `next:` line of each play follows. */
@@ -25,6 +26,7 @@ export const plays: readonly Play[] = [
   ...splitting,
   ...clocks,
   ...order,
+  ...snapshot,
   ...broadcast,
   ...generals,
   ...middleman,
