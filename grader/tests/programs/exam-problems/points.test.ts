@@ -4,7 +4,7 @@ import { ANSWERS, QUESTIONS } from './read-problem.ts';
 const sum = (numbers: number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 test('each problem has 20 points, and each marking scheme adds up to its part', () => {
-  expect([QUESTIONS.length, ANSWERS.length]).toEqual([11, 11]);
+  expect([QUESTIONS.length, ANSWERS.length]).toEqual([16, 16]);
   for (const [i, { intro, ...parts }] of QUESTIONS.entries()) {
     const { intro: heading, ...schemes } = ANSWERS[i];
     const [title] = intro.text.split('\n');
