@@ -11,6 +11,7 @@ import { checkLabNames } from './lab-names.ts';
 import { checkLinks, parsePages } from './links.ts';
 import { checkNotes } from './notes.ts';
 import { formatProblem, type Check, type Problem } from './problem.ts';
+import { checkReadingTimes } from './reading-times.ts';
 import { checkRules, type LoadRules } from './rules.ts';
 import { runPlay } from './run-play.ts';
 import { checkScenarios, type ScenarioHeading } from './scenarios.ts';
@@ -41,7 +42,7 @@ export function createChecks(fix: boolean): Check[] {
     { name: 'lab names', run: () => checkLabNames(tree) },
     { name: 'former names', run: () => checkFormerNames(ROOT, tree) },
     { name: 'links', run: () => checkLinks(tree, pages) },
-    { name: 'notes', run: () => checkNotes(pages) },
+    { name: 'notes', run: () => [...checkNotes(pages), ...checkReadingTimes(pages)] },
     { name: 'snippets', run: () => checkSnippets(tree, pages, { playOutput: runPlay, fix }) },
     {
       name: 'figures',

@@ -76,10 +76,5 @@ function findFrontMatterProblems({ front }: MarkdownPage): string[] {
   const unknown = [...front.keys()]
     .filter((key) => !Object.hasOwn(FRONT_MATTER_KEYS, key))
     .map((key) => `has "${key}" in its front matter, which nothing reads. It has ${all}.`);
-  const minutes = front.get('minutes');
-  const uncounted =
-    minutes && !/^[1-9]\d*$/.test(minutes)
-      ? [`says "minutes: ${minutes}". Write a whole number: how long a reader takes.`]
-      : [];
-  return [...missing, ...unknown, ...uncounted];
+  return [...missing, ...unknown];
 }

@@ -3,6 +3,7 @@ import { checkLinks, parsePages } from '../../../../tools/check/links.ts';
 import { findHeadingToken, headingAnchor, parsePage } from '../../../../site/markdown.ts';
 import { checkNotes } from '../../../../tools/check/notes.ts';
 import { formatProblem } from '../../../../tools/check/problem.ts';
+import { checkReadingTimes } from '../../../../tools/check/reading-times.ts';
 import { treeOf } from './tree-of.ts';
 
 const linksIn = (texts: Record<string, string>): string[] =>
@@ -136,11 +137,48 @@ describe('the front matter of a note', () => {
     ['# Start\n', 'has no front matter'],
     [`---\n${front.replace('lab: 1\n', '')}---\n`, 'lacks "lab"'],
     [`---\n${front}author: me\n---\n`, 'has "author"'],
-    [`---\n${front.replace('10', 'ten')}---\n`, 'a whole number'],
     [`---\n${front.replace('"Start here"', '')}---\n`, 'says nothing under "title"'],
   ])('is rejected: %j', (text, why) => {
     const sentences = notesIn({ 'notes/00-start.md': text });
     expect(sentences).toHaveLength(1);
     expect(sentences[0]).toContain(why);
+  });
+});
+
+describe('reading times', () => {
+  const words = (count: number): string => `**one** [link](x.md)\n${'word '.repeat(count - 2)}\n`;
+  const note = (minutes: string, text: string): string => `---\nminutes: ${minutes}\n---\n${text}`;
+  const timesIn = (texts: Record<string, string>): string[] =>
+    checkReadingTimes(parsePages(treeOf(texts))).map(formatProblem);
+
+  it.each([
+    ['words', words(1200), 10],
+    ['runs', `~~~text run="lab1"\n${words(600)}~~~\n`.repeat(10), 10],
+    ['drawings', `![${'alt '.repeat(600)}](a.svg)\n`.repeat(15), 15],
+    ['no commands', words(1200) + '~~~\nnpm run play\n~~~\n'.repeat(10), 10],
+  ])('of a note count %s', (_name, text, minutes) => {
+    expect(timesIn({ 'notes/01-a.md': note(String(minutes), text) })).toEqual([]);
+    expect(timesIn({ 'notes/01-a.md': note('ten', text) })).toEqual([
+      expect.stringContaining(`Write "minutes: ${minutes}"`),
+    ]);
+  });
+
+  it.each([
+    ['[all](01-a.md)', 'About 18,000 words, or 2.5 hours'],
+    ['[A](01-a.md#a)', 'About 3,500 words, or 30 minutes'],
+    ['[B](01-a.md#b) through [C](01-a.md#c)', 'About 7,000 words, or 60 minutes'],
+  ])('in the index count the text that %s assigns', (row, time) => {
+    const text = ['## A', words(1200), '### B', words(2400), '## C', words(4800), '## D'];
+    const table = `|read|\n|-|\n|${row}|`;
+    const checkIndex = (route: string, sitting: string): string[] =>
+      timesIn({
+        'notes/01-a.md': note('150', [...text, words(9600)].join('\n')),
+        'notes/README.md': `# Notes\n## Route\n${route}\n### Sitting\n${sitting}\n\n${table}`,
+      });
+    const sentence = `${time} of reading.`;
+    const problem = expect.stringContaining(`Begin this section with "${sentence}"`);
+    expect(checkIndex(sentence, sentence)).toEqual([]);
+    expect(checkIndex('About 500 words, or 5 minutes of reading.', sentence)).toEqual([problem]);
+    expect(checkIndex(sentence, '')).toEqual([problem]);
   });
 });
