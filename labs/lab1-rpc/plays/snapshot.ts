@@ -24,7 +24,7 @@ function runBank(env: Env, self: NodeId): void {
 
   function recordState(): void {
     hasRecorded = true;
-    env.trace(`records balance ${balance}`);
+    env.trace(`records ${balance}, sends marker`);
     for (const bank of others) {
       inFlight.set(bank, []);
       env.net.send(bank, 'marker');
