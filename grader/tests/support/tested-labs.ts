@@ -1,3 +1,4 @@
+import { test } from 'vitest';
 import { LABS } from '../../labs/index.ts';
 import { TESTED_LABS_VARIABLE } from '../../tools/vitest/select-tests.ts';
 import { listReleases } from './releases/recording.ts';
@@ -8,8 +9,15 @@ const named = process.env[TESTED_LABS_VARIABLE]?.match(/\w+/g);
 export const TESTED_LABS = LABS.filter(({ id }) => named?.includes(id) ?? true);
 
 /**
- * Whether to test a release's stored files in this run. Every release stored them from the same
- * scenarios, so in `npm test lab3`, the newest release stands in for the others.
+ * Like `test`, for a slow test that depends on fewer labs than the rest of its file, or on none. A
+ * run for other labs skips it.
+ */
+export const testWith = (...ids: readonly string[]): ReturnType<typeof test.runIf> =>
+  test.runIf(!named || ids.some((id) => named.includes(id)));
+
+/**
+ * Whether to test a release's stored files and `suite check` in this run. They differ little between
+ * releases, so in `npm test lab3`, the newest release stands in for the others.
  */
 export const isTestedRelease = (release: string): boolean =>
   !named || release === listReleases().at(-1);

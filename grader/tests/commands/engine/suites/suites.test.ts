@@ -10,7 +10,7 @@ import { BundleError } from '../../../../engine/loader/bundle-submission.ts';
 import { mutantFolder } from '../../../../engine/paths.ts';
 import { readSubmission } from '../../../../engine/programs/submission.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
-import { TESTED_LABS } from '../../../support/tested-labs.ts';
+import { TESTED_LABS, testWith } from '../../../support/tested-labs.ts';
 import { runCommand } from '../../../../cli/main.ts';
 import { createTestFolder, writeFiles } from '../../../support/temp-folder.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
@@ -86,17 +86,17 @@ async function checkScenario(from: string | RegExp, to: string) {
 }
 
 describe('a scenario error is reported with its location, and the others still run', () => {
-  test('a syntax error', async () => {
+  testWith()('a syntax error', async () => {
     const { problem, place } = await checkScenario('steps: [', 'steps: = [');
     expect(problem).toBe(`${place}: Unexpected "=".`);
   });
 
-  test('a missing or invalid field', async () => {
+  testWith()('a missing or invalid field', async () => {
     const { problem, place } = await checkScenario(/points: \d+/, "points: 'one'");
     expect(problem).toMatch(new RegExp(`^${place}: points: .*number`));
   });
 
-  test('a story that throws', async () => {
+  testWith()('a story that throws', async () => {
     const { problem, place } = await checkScenario('story.startServers(', 'story.startServants(');
     expect(problem).toMatch(new RegExp(`^${place}: .*startServants is not a function`));
   });
@@ -126,7 +126,7 @@ export const rules: RuleBook = {
 };
 `;
 
-test('a check finds a custom rule that rejects correct programs', async () => {
+testWith()('a check finds a custom rule that rejects correct programs', async () => {
   const folder = createSuite(lab3);
   writeFiles(folder, { 'rules/index.ts': STRICT_RULE });
   const { scenarios, programs } = await checkSuite(await loadSuite(folder, LABS), []);
@@ -135,7 +135,7 @@ test('a check finds a custom rule that rejects correct programs', async () => {
   expect(scenarios[0]?.rejected[0]).toEqual({ program: 'solution', reason: 'sends-nothing' });
 });
 
-test('a scenario that rejects only a newly allowed design gets a warning', async () => {
+testWith()('a scenario that rejects only a newly allowed design gets a warning', async () => {
   const folder = path.join(createTestFolder('suite-'), 'add-on');
   writeAddOnSuite(lab3, folder);
   const scenario = `

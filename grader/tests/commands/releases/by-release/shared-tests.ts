@@ -29,7 +29,7 @@ import {
   type RecordedCommand,
 } from '../../../support/releases/recording.ts';
 import { compareWithLater } from '../../../support/releases/repeated-code.ts';
-import { isTestedRelease, TESTED_LABS } from '../../../support/tested-labs.ts';
+import { isTestedRelease, TESTED_LABS, testWith } from '../../../support/tested-labs.ts';
 import { UpdatedClone } from '../../../support/releases/updated-clone.ts';
 import { LABS } from '../../../../labs/index.ts';
 
@@ -105,26 +105,6 @@ export async function testRelease(release: string): Promise<void> {
     expect(scenarios.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
   });
 
-  // The Lab 3 suite also has the guide's scenario, mutant and rule.
-  test.each(
-    ifOffered('suite', testedLabs).filter(
-      (lab) => !isRepeated(new RegExp(`^released/suite-${lab}/`)),
-    ),
-  )('its suite for %s passes suite check', async (lab) => {
-    expect(clone.read('released/suite-lab3/rules/index.ts')).toContain('small-messages');
-    const { stdout, stderr, code } = await clone.type(`suite check released/suite-${lab}`);
-    // Since 1.4.0, most new suites start without a mutant.
-    const hasMutants = clone.files.some((file) => file.includes(`/suite-${lab}/mutants/`));
-    expect(stdout + stderr).toMatch(
-      hasMutants
-        ? 'Every scenario kills a mutant, and every mutant is killed.'
-        : /^[^!✗]*all pass[^!✗]*$/,
-    );
-    if (lab === 'lab6' && hasMutants)
-      expect(stdout).toContain('! 6a-lost-messages rejects parts-a-to-d/slowest');
-    expect(code).toBe(0);
-  });
-
   /** Lists Lab 7, unless a later release has its program and these folders too. */
   const listUniqueLab7 = (folders: string) =>
     listUnique(() => `^released/(${folders})/`).filter((lab) => lab === 'lab7');
@@ -152,10 +132,29 @@ export async function testRelease(release: string): Promise<void> {
     },
   );
 
-  // The remaining tests are about stored files.
   if (!isTestedRelease(release)) return;
 
-  test('its commands keep their exit codes and JSON fields', async () => {
+  // The Lab 3 suite also has the guide's scenario, mutant and rule.
+  test.each(
+    ifOffered('suite', testedLabs).filter(
+      (lab) => !isRepeated(new RegExp(`^released/suite-${lab}/`)),
+    ),
+  )('its suite for %s passes suite check', async (lab) => {
+    expect(clone.read('released/suite-lab3/rules/index.ts')).toContain('small-messages');
+    const { stdout, stderr, code } = await clone.type(`suite check released/suite-${lab}`);
+    // Since 1.4.0, most new suites start without a mutant.
+    const hasMutants = clone.files.some((file) => file.includes(`/suite-${lab}/mutants/`));
+    expect(stdout + stderr).toMatch(
+      hasMutants
+        ? 'Every scenario kills a mutant, and every mutant is killed.'
+        : /^[^!✗]*all pass[^!✗]*$/,
+    );
+    if (lab === 'lab6' && hasMutants)
+      expect(stdout).toContain('! 6a-lost-messages rejects parts-a-to-d/slowest');
+    expect(code).toBe(0);
+  });
+
+  testWith('lab1', 'lab3')('its commands keep their exit codes and JSON fields', async () => {
     clone.makeMistake();
     for (const { line, code, fields } of JSON.parse(
       clone.read(COMMANDS_FILE),
@@ -170,7 +169,7 @@ export async function testRelease(release: string): Promise<void> {
     }
   });
 
-  test('progress shows its scores, even after grading again', async () => {
+  testWith('lab1')('progress shows its scores, even after grading again', async () => {
     const before = await clone.type('progress');
     expect(before.stdout).toMatch(/Lab 1 .* 25\/100 .* A ✓/);
     expect(before.stderr).toBe('');
@@ -178,7 +177,7 @@ export async function testRelease(release: string): Promise<void> {
     expect((await clone.type('progress')).stdout).toMatch(/Lab 1 .* \d\d\/100 .* A ✓/);
   });
 
-  test('its saved failures load intact and replay', async () => {
+  testWith('lab3', 'lab7')('its saved failures load intact and replay', async () => {
     const saved = clone.files.filter((file) => file.startsWith('.grades/failures/'));
     expect(saved).toContain('.grades/failures/3a-minority.json');
     for (const file of saved) {
@@ -200,7 +199,7 @@ export async function testRelease(release: string): Promise<void> {
     expect(same.code).toBe(1);
   });
 
-  test('hint and explain use its last report', async () => {
+  testWith('lab3')('hint and explain use its last report', async () => {
     for (const command of ['hint', 'explain']) {
       const { stdout, stderr, code } = await clone.type(command);
       expect([code, stderr]).toEqual([0, '']);
@@ -208,7 +207,7 @@ export async function testRelease(release: string): Promise<void> {
     }
   });
 
-  test('--verify of its report says that the course has changed', async () => {
+  testWith('lab3')('--verify of its report says that the course has changed', async () => {
     const { stderr, code } = await clone.type('grade 3a-minority --verify .grades/lab3.json');
     expect(stderr).toMatch(
       /match the report: .*\nThe course has changed: that was (an earlier version|version 1)/,
@@ -217,7 +216,7 @@ export async function testRelease(release: string): Promise<void> {
     expect(code).toBe(1);
   });
 
-  test.each(words.filter((word) => word === 'scenario lab6 6d-few-messages'))(
+  testWith('lab6').each(words.filter((word) => word === 'scenario lab6 6d-few-messages'))(
     'its costs are read, and not recorded twice',
     async () => {
       const before = clone.read('.grades/costs.txt');
@@ -235,7 +234,7 @@ export async function testRelease(release: string): Promise<void> {
     );
   });
 
-  test.each(ifOffered('class'))('a class keeps its table and its journal', async () => {
+  testWith('lab1').each(ifOffered('class'))('a class keeps its table and its journal', async () => {
     const [table, journal] = [
       clone.read('released/grades.csv'),
       clone.read('released/grades.jsonl'),
@@ -249,7 +248,7 @@ export async function testRelease(release: string): Promise<void> {
     expect(clone.read('released/grades.jsonl').slice(0, journal.length)).toBe(journal);
   });
 
-  test.each(words.filter((word) => word === 'flag class --decisions'))(
+  testWith().each(words.filter((word) => word === 'flag class --decisions'))(
     'its decisions still define a team and exclude a folder',
     async () => {
       const decisions = clone.read('released/teams.decisions.csv');
@@ -267,7 +266,7 @@ export async function testRelease(release: string): Promise<void> {
     },
   );
 
-  test.each(words.filter((word) => word === 'flag class --late'))(
+  testWith('lab1').each(words.filter((word) => word === 'flag class --late'))(
     'its ledger and decisions preserve attempts whose files were deleted',
     async () => {
       const readScores = () => clone.read('released/term.csv').match(/(?<=,)\w+,[\d.]*(?=,)/g);
@@ -286,14 +285,14 @@ export async function testRelease(release: string): Promise<void> {
     },
   );
 
-  test.each(since120)("a failure of its suite's custom rule replays", async () => {
+  testWith('lab7').each(since120)("a failure of its suite's custom rule replays", async () => {
     const saved = clone.files.filter((file) => file.startsWith('.grades/suites/'));
     expect(saved).toHaveLength(1);
     const replayed = await clone.type(`replay ${saved[0]}`);
     expect([replayed.code, replayed.stdout]).toEqual([1, expect.stringContaining('✗ unique')]);
   });
 
-  test.each(since120)(
+  testWith('lab7').each(since120)(
     'its stamps and claims are read, and grading appends only changes',
     async () => {
       const readAll = () => ['stamps', 'claims'].map((one) => clone.read(`.grades/${one}.txt`));
@@ -308,12 +307,12 @@ export async function testRelease(release: string): Promise<void> {
     },
   );
 
-  test.each(since130)('a failure of its --like-node library replays', async () => {
+  testWith('lab7').each(since130)('a failure of its --like-node library replays', async () => {
     const { code, stdout } = await clone.type('replay .grades/failures/7c-loss.json');
     expect([code, stdout]).toEqual([1, expect.stringContaining('✗ linearizable')]);
   });
 
-  test.each(since130)('a class reuses the salt in its ledger', async () => {
+  testWith().each(since130)('a class reuses the salt in its ledger', async () => {
     const table = clone.read('released/salted.csv');
     const { code, stdout, stderr } = await clone.type(SALTED_CLASS);
     expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('Reusing --salt')]);
@@ -323,7 +322,7 @@ export async function testRelease(release: string): Promise<void> {
     expect(scores(clone.read('released/salted.csv'))).toEqual(scores(table));
   });
 
-  test.each(since130)('a failure from its second look replays', async () => {
+  testWith('lab1').each(since130)('a failure from its second look replays', async () => {
     clone.makeMistake(RARE_MISTAKE);
     const found = clone.files.find((file) => file.startsWith('.grades/found/'));
     const { code, stdout } = await clone.type(`replay ${found}`);
@@ -332,47 +331,56 @@ export async function testRelease(release: string): Promise<void> {
 
   const since140 = QUEUE_JOB_FILE in readArchive(release) ? [release] : [];
 
-  test.each(since140)('its tables that a suite filled keep their columns and scores', async () => {
-    const readTables = () =>
-      ['gradebook-out', 'suite'].map((name) =>
-        parseCsv(clone.read(`released/${name}.csv`)).map((row) => row.slice(0, 4)),
-      );
-    const before = readTables();
-    const withoutSuite = SUITE_TERMS[0].replace(/ --suites.*/, '');
-    // Only since 1.5.0 does the ledger say which suite filled a column.
-    const { code: first, stdout: out, stderr: error } = await clone.type(withoutSuite);
-    expect([first, readTables()], out + error).toEqual([isSince150 ? 0 : 2, before]);
-    if (!isSince150) expect(error).toContain('--suites');
-    for (const line of [...SUITE_TERMS, withoutSuite]) {
-      const { code, stdout, stderr } = await clone.type(line);
-      expect([code, readTables()], stdout + stderr).toEqual([0, before]);
-    }
-  });
+  testWith().each(since140)(
+    'its tables that a suite filled keep their columns and scores',
+    async () => {
+      const readTables = () =>
+        ['gradebook-out', 'suite'].map((name) =>
+          parseCsv(clone.read(`released/${name}.csv`)).map((row) => row.slice(0, 4)),
+        );
+      const before = readTables();
+      const withoutSuite = SUITE_TERMS[0].replace(/ --suites.*/, '');
+      // Only since 1.5.0 does the ledger say which suite filled a column.
+      const { code: first, stdout: out, stderr: error } = await clone.type(withoutSuite);
+      expect([first, readTables()], out + error).toEqual([isSince150 ? 0 : 2, before]);
+      if (!isSince150) expect(error).toContain('--suites');
+      for (const line of [...SUITE_TERMS, withoutSuite]) {
+        const { code, stdout, stderr } = await clone.type(line);
+        expect([code, readTables()], stdout + stderr).toEqual([0, before]);
+      }
+    },
+  );
 
-  test.each(since140)('its queue job is graded with the suite that it carries', async () => {
+  testWith().each(since140)('its queue job is graded with the suite that it carries', async () => {
     const packed = JSON.parse(clone.read(QUEUE_JOB_FILE));
     const { suite, ...job } = unpack(packed, JOB_ADDRESS, isSince150 ? QUEUE_SECRET : '');
     const result = await useQueuedSuite(suite, (one) => gradeJob(GradeJob.parse(job), 1, one));
     expect(result.scenarios.map(({ verdict }) => verdict)).toEqual(['pass']);
   });
 
-  test.each(since150)('its salt selects the same seed, which its seed key replays', async () => {
-    clone.makeMistake();
-    const readReplay = (report: string) => JSON.parse(report).scenarios[0].failure.homeReplay;
-    const replay = readReplay(clone.read(OFFICIAL_REPORT_FILE));
-    expect(readReplay((await clone.type(OFFICIAL_GRADE)).stdout)).toBe(replay);
-    const { code, stdout } = await clone.type(replay.replace(/npm run (.*) -- /, '$1 '));
-    expect([code, stdout]).toEqual([1, expect.stringContaining('✗ leader-votes')]);
-  });
+  testWith('lab3').each(since150)(
+    'its salt selects the same seed, which its seed key replays',
+    async () => {
+      clone.makeMistake();
+      const readReplay = (report: string) => JSON.parse(report).scenarios[0].failure.homeReplay;
+      const replay = readReplay(clone.read(OFFICIAL_REPORT_FILE));
+      expect(readReplay((await clone.type(OFFICIAL_GRADE)).stdout)).toBe(replay);
+      const { code, stdout } = await clone.type(replay.replace(/npm run (.*) -- /, '$1 '));
+      expect([code, stdout]).toEqual([1, expect.stringContaining('✗ leader-votes')]);
+    },
+  );
 
-  test.each(since150)('a column that it took over from 1.4.0 keeps the older seeds', async () => {
-    const table = clone.read('released/legacy-salted.csv');
-    const { code, stdout, stderr } = await clone.type(LEGACY_SALTED_CLASS);
-    expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('keeps its seeds')]);
-    expect(scores(clone.read('released/legacy-salted.csv'))).toEqual(scores(table));
-  });
+  testWith().each(since150)(
+    'a column that it took over from 1.4.0 keeps the older seeds',
+    async () => {
+      const table = clone.read('released/legacy-salted.csv');
+      const { code, stdout, stderr } = await clone.type(LEGACY_SALTED_CLASS);
+      expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('keeps its seeds')]);
+      expect(scores(clone.read('released/legacy-salted.csv'))).toEqual(scores(table));
+    },
+  );
 
-  test.each(ifOffered('cluster'))('a cluster resumes from its disks', async () => {
+  testWith().each(ifOffered('cluster'))('a cluster resumes from its disks', async () => {
     const readLog = () =>
       (readJournals(clone.path('released/cluster/n1')).cells['log'] as { entries: unknown[] })
         .entries;
@@ -387,7 +395,7 @@ export async function testRelease(release: string): Promise<void> {
     expect(readLog().slice(0, before.length - 1)).toEqual(before.slice(0, -1));
   });
 
-  test.each(ifOffered('cluster'))(
+  testWith().each(ifOffered('cluster'))(
     "a damaged disk stops a cluster from starting, and isn't modified",
     async () => {
       const file = clone.path('released/cluster/n2/journal-1');
