@@ -48,13 +48,21 @@ function describeSeeds({ seeds, failure }: GradedScenario): string {
 /** The minimum width for a title. Truncating it any further would make it unreadable. */
 const MIN_TITLE_WIDTH = 20;
 
+const formatPoints = ({ score, points }: GradedScenario): string => `${score}/${points}`;
+
 /**
  * Formats a scenario's row: status mark, points, ID, title and failure summary. The summary moves
  * to the next line if it would leave too little room for the title.
+ * @param listed the rows to align the points with
  */
-export function rowLines(row: GradedScenario, style: TerminalStyle): string[] {
-  const { verdict, score, points, id, failure } = row;
-  const head = `  ${VERDICT_MARKS[verdict]} ${`${score}/${points}`.padStart(4)}  ${id.padEnd(22)} `;
+export function rowLines(
+  row: GradedScenario,
+  style: TerminalStyle,
+  listed: readonly GradedScenario[] = [],
+): string[] {
+  const { verdict, id, failure } = row;
+  const pointsWidth = Math.max(4, ...listed.map((one) => formatPoints(one).length));
+  const head = `  ${VERDICT_MARKS[verdict]} ${formatPoints(row).padStart(pointsWidth)}  ${id.padEnd(22)} `;
   const where = describeSeeds(row);
   const rule = failure?.violation?.rule ?? describeVerdict(row);
   const reference = failure?.dependencies && formatReferenceRun(failure.dependencies);

@@ -159,6 +159,15 @@ test('passing scenarios are listed for a single part, but not for a whole lab', 
   expect(list(parts)).not.toContain('1a-first-call');
 });
 
+test('rows stay aligned if a scenario is worth half a point', () => {
+  const row = { id: '1a-x', title: 'it holds.', verdict: 'pass', seeds: {} };
+  const rows = [0.5, 1].map((points) => ({ ...row, points, score: points }));
+  const part = { part: lab.parts[0], rows, score: 1.5, of: 1.5 };
+  const [, half, whole] = partLines([part], plain(100), false);
+  expect(half).toContain(' 0.5/0.5 ');
+  expect(whole.indexOf('1a-x')).toBe(half.indexOf('1a-x'));
+});
+
 test('grading one step judges no other, even if a scenario covers both', async () => {
   const part = lab.parts.find(({ id }) => id === 'D');
   const target = { lab, ...(part && { part }), step: 'D3' };
