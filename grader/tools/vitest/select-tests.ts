@@ -17,7 +17,6 @@ export const NARROWED_TESTS: Readonly<Record<string, readonly string[]>> = {
   'commands/class/queue': [],
   'commands/class/similar-names': [],
   'commands/cli/bad-input/terminal': [],
-  'commands/cli/cli': ['lab1'],
   'commands/cli/elective': ['lab6'],
   'commands/cli/inspect': [],
   'commands/cli/open-entry': [],

@@ -49,7 +49,7 @@ test("given files can be omitted, and are imported from the submission's folder"
   const folder = createTestFolder('own-raft-');
   const graded = (): string => run('grade', '3a-one-vote', '--entry', `${folder}/index.ts`).out;
   copyRaft(folder, '.');
-  expect(graded()).toMatch(/✓ +1\/1 +3a-one-vote/);
+  expect(graded()).toMatch(/✓ +([\d.]+)\/\1 +3a-one-vote/);
   copyRaft(folder, '../labs/lab3-raft');
   expect(graded().replaceAll(/\s+/g, ' ')).toContain(
     'The course supplies ./types.ts, ./service.ts, ./node.ts there.',

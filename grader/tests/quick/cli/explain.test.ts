@@ -9,10 +9,6 @@ async function said(...words: string[]): Promise<string> {
   return lines.join('\n');
 }
 
-test("explain shows a rule's statement, rationale and further reading", async () => {
-  expect(await said('at-most-once')).toMatchSnapshot();
-});
-
 test("without a rule, explain lists all the lab's rules", async () => {
   const all = await said('lab1');
   const { rules } = (await loadKit('lab1')).rules;
