@@ -17,6 +17,8 @@ const HEARTBEAT_MS = 500;
  * aborts when it resumes.
  */
 const EXPIRY_MS = 30_000;
+/** The holder's clock may be behind ours, so watch even an old lock for a few heartbeats. */
+const MIN_WATCH_MS = 4 * HEARTBEAT_MS;
 const POLL_MS = 100;
 
 const HOST = encodeURIComponent(os.hostname());
@@ -47,8 +49,9 @@ function hasExited({ pid, host }: Claim): boolean {
 /** Waits until the other run updates its lock file, or turns out to be gone. */
 async function isAlive(claim: Claim): Promise<boolean> {
   const readHeartbeat = () => fs.statSync(claim.file, { throwIfNoEntry: false })?.mtimeMs;
-  const first = readHeartbeat() ?? 0;
-  const expiry = Math.min(first, Date.now()) + EXPIRY_MS;
+  const first = readHeartbeat();
+  if (first === undefined) return false;
+  const expiry = Math.max(Math.min(first, Date.now()) + EXPIRY_MS, Date.now() + MIN_WATCH_MS);
   while (Date.now() < expiry && !hasExited(claim)) {
     // Add jitter, so that two runs that started together don't stay in lockstep.
     await sleep(POLL_MS * (1 + Math.random()));

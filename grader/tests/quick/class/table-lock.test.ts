@@ -43,3 +43,16 @@ test("a run that has lost its lock doesn't overwrite the other run's table", asy
   await expect(runClass(top, { runTasks })).rejects.toThrow('lost its lock');
   expect(fs.readFileSync(`${top}/grades.csv`, 'utf8')).toBe('theirs');
 });
+
+test('a live run keeps its lock even if its clock is 45 seconds behind', async () => {
+  const name = `grades.lock/1@elsewhere@${randomUUID()}`;
+  const top = makeFolder({ [name]: '' });
+  const touch = (): void => {
+    const behind = new Date(Date.now() - 45_000);
+    if (fs.existsSync(`${top}/${name}`)) fs.utimesSync(`${top}/${name}`, behind, behind);
+  };
+  touch();
+  const heartbeat = setInterval(touch, 50);
+  const locking = lockTable(nameClassFiles(`${top}/grades.csv`));
+  await expect(locking.finally(() => clearInterval(heartbeat))).rejects.toThrow('on elsewhere');
+});
