@@ -1,6 +1,6 @@
 /** Decides how many hosts (sandboxed worker processes) this machine can run at once. */
-import fs from 'node:fs';
 import os from 'node:os';
+import { readCgroup, readContainerBytes } from './cgroup.ts';
 import { findMemoryLimit, PARENT_MIB } from './memory-limit.ts';
 
 /** The resources that this process may use. A missing limit is `Infinity`. */
@@ -19,17 +19,6 @@ const PARENT_THREADS = 64;
 /** More hosts than this would only compete for memory. */
 const MAX_HOSTS_PER_CORE = 4;
 
-/** Reads the limits in a container's cgroup files, whose names depend on the cgroup version. */
-const readCgroup = (...files: readonly string[]): number[] =>
-  files.flatMap((file) => {
-    try {
-      const words = fs.readFileSync(`/sys/fs/cgroup/${file}`, 'utf8').trim().split(' ');
-      return words.map((word) => (Number(word) > 0 ? Number(word) : Infinity));
-    } catch {
-      return [];
-    }
-  });
-
 export function readMachine(): Machine {
   // `availableParallelism` is an estimate, which can miss a container's CPU quota.
   const [quota = Infinity, period = 1] = readCgroup(
@@ -37,8 +26,7 @@ export function readMachine(): Machine {
     'cpu/cpu.cfs_quota_us',
     'cpu/cpu.cfs_period_us',
   );
-  // Without a limit, Node returns either 0 or a huge number.
-  const limit = process.constrainedMemory() || Infinity;
+  const limit = readContainerBytes();
   const isLimited = limit < os.totalmem();
   // Containers and macOS count the file cache as used memory, although it can be reclaimed.
   const free = isLimited ? os.freemem() : Math.min(os.freemem(), process.availableMemory());

@@ -1,4 +1,5 @@
 import { UsageError } from '../base/usage-error.ts';
+import { readContainerBytes } from './cgroup.ts';
 
 /** Bounds on a worker process's memory limit. The minimum fits Gradescope's smallest container. */
 const MAX_MEMORY_MIB = 1024;
@@ -14,7 +15,7 @@ const ENV_VAR = 'PARTIAL_FAILURE_MEMORY_MIB';
  */
 export function findMemoryLimit(
   setting: string | undefined = process.env[ENV_VAR],
-  containerBytes: number | undefined = process.constrainedMemory(),
+  containerBytes: number = readContainerBytes(),
 ): number {
   if (setting) {
     const mib = Number(setting);

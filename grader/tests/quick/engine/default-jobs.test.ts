@@ -21,6 +21,9 @@ test.each<[number, { memory?: number; limit?: number; cgroup?: Record<string, st
   [3, { cgroup: { 'cpu.max': '250000 100000' } }],
   [2, { cgroup: { 'cpu/cpu.cfs_quota_us': '200000', 'cpu/cpu.cfs_period_us': '100000' } }],
   [5, { cgroup: { 'pids.max': '128' } }],
+  [7, { cgroup: { '/proc/self/cgroup': '0::/a/b', 'a/memory.max': `${8 * GIB}` } }],
+  [3, { limit: 8 * GIB, cgroup: { '/proc/self/cgroup': '0::/a', 'memory.high': `${4 * GIB}` } }],
+  [32, { cgroup: { '/proc/self/cgroup': '0::/a', 'a/memory.max': 'max', 'b/memory.max': '9' } }],
 ])('32 cores run %i hosts by default with %j', (jobs, { memory = 64 * GIB, limit = 0, cgroup }) => {
   vi.stubEnv('PARTIAL_FAILURE_MEMORY_MIB', '');
   vi.spyOn(os, 'availableParallelism').mockReturnValue(32);
