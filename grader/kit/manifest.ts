@@ -114,5 +114,11 @@ export function createLabs(
 export const scenarioIds = (lab: Lab): readonly string[] =>
   lab.parts.flatMap((part) => part.scenarios);
 
-/** What to grade: a whole lab, one part or one step. */
-export type GradeTarget = { readonly lab: Lab; readonly part?: Part; readonly step?: string };
+/** What to grade: a whole lab, one part, one step, or a sum of parts and steps. */
+export type GradeTarget = {
+  readonly lab: Lab;
+  readonly part?: Part;
+  readonly step?: string;
+  /** The IDs of a sum's parts and steps, such as `A` and `B1`. */
+  readonly pieces?: readonly string[];
+};

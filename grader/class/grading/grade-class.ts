@@ -1,11 +1,11 @@
 import {
   createJob,
   jobKey,
-  type ClassTarget,
   type GradeJob,
   type GradeSettings,
   type JobResult,
 } from './grade-job.ts';
+import type { GradeTarget } from '../../kit/manifest.ts';
 import type { Journal } from './journal.ts';
 import type { ClassSubmission } from '../download/read-download.ts';
 import { explainFailedWrite } from '../tables/class-files.ts';
@@ -45,7 +45,7 @@ export type KnownGrades = {
 };
 
 export type ClassPlan = {
-  readonly targets: readonly (ClassTarget & Pick<GradeColumn, 'name'>)[];
+  readonly targets: readonly (GradeTarget & Pick<GradeColumn, 'name'>)[];
   /** Regrades submissions even if they have an up-to-date result. */
   readonly isForced?: boolean;
   readonly settings: GradeSettings;

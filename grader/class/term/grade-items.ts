@@ -4,7 +4,7 @@
  * file and the reports refer to the item by that name.
  */
 import { LABS, scenarioIds } from '../../labs/index.ts';
-import type { ClassTarget } from '../grading/grade-job.ts';
+import type { GradeTarget } from '../../kit/manifest.ts';
 import type { Journal, JournalLine } from '../grading/journal.ts';
 import { simplifyColumn } from '../people/overrides.ts';
 import { showKey, type Cells } from '../tables/cells.ts';
@@ -34,7 +34,7 @@ export type GradeItem = Pick<
 
 /** Returns `lab1`, `lab1a` or `lab3b1+lab3b2`, or else the scenario that `--only` selects. */
 export const nameTarget = (
-  { lab, part, pieces = [part?.id ?? ''] }: ClassTarget,
+  { lab, part, pieces = [part?.id ?? ''] }: GradeTarget,
   only?: string,
 ): string => only ?? pieces.map((id) => lab.id + id.toLowerCase()).join('+');
 
@@ -47,7 +47,7 @@ export const isOverlapping = (one: string, other: string): boolean =>
   one.split('+').some((a) => other.split('+').some((b) => a.startsWith(b) || b.startsWith(a)));
 
 /** Returns the usual name for a new item, such as `lab1a` or `my-suite-a`. */
-export function suggestName(target: ClassTarget, only?: string, suiteName?: string): string {
+export function suggestName(target: GradeTarget, only?: string, suiteName?: string): string {
   if (only !== undefined || suiteName === undefined) return nameTarget(target, only);
   const pieces = (target.pieces ?? [target.part?.id ?? '']).join('+').toLowerCase();
   return pieces ? `${suiteName}-${pieces}` : suiteName;

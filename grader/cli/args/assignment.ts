@@ -64,8 +64,10 @@ function applySuite<Target extends GradeTarget>(target: Target, lab: Lab, folder
   if (target.lab.id !== lab.id)
     throw new UsageError(`The suite is for ${lab.id}, not for ${target.lab.id}: ${folder}`);
   const part = lab.parts.find(({ id }) => id === target.part?.id);
-  if (part?.scenarios.length === 0)
-    throw new UsageError(`The suite has no scenarios for part ${part.id}.`);
+  const empty = lab.parts.find(
+    (one) => one.scenarios.length === 0 && (one === part || target.pieces?.includes(one.id)),
+  );
+  if (empty) throw new UsageError(`The suite has no scenarios for part ${empty.id}.`);
   return { ...target, lab, ...(part && { part }) };
 }
 

@@ -20,15 +20,29 @@ export type SuiteEntry = {
 export const countDefaultSeeds = (lab: Lab, { seeds, shape }: Scenario): number =>
   seeds ?? lab.seeds[shape];
 
+/** Splits a sum into its parts and steps. Any other target is its own only piece. */
+export function listPieces(target: GradeTarget): GradeTarget[] {
+  const { lab, pieces } = target;
+  if (!pieces) return [target];
+  return lab.parts.flatMap((part) =>
+    pieces
+      .filter((id) => id.startsWith(part.id))
+      .map((id) => ({ lab, part, ...(id !== part.id && { step: id }) })),
+  );
+}
+
 /** Returns the scenarios that a target and `--only` select. @throws UsageError if none */
 export function chooseScenarios(
   suite: readonly SuiteEntry[],
-  { lab, part, step }: GradeTarget,
+  target: GradeTarget,
   only: string | readonly string[] | undefined,
 ): SuiteEntry[] {
+  const { lab, part, step, pieces } = target;
+  const candidates = pieces ? chooseAllScenarios(suite, listPieces(target)) : suite;
   const ids = only === undefined ? undefined : [only].flat();
   const chosen = suite.filter(
     (entry) =>
+      candidates.includes(entry) &&
       (part === undefined || entry.part === part) &&
       (step === undefined || entry.scenario.steps.includes(step)) &&
       (ids?.includes(entry.id) ?? true),

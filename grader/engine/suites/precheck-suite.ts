@@ -14,8 +14,8 @@ import type { SuiteEntry } from './suite.ts';
 import { findRepeatedIds } from './suite-warnings.ts';
 
 type PrecheckOptions = Pick<GradeOptions, 'seeds' | 'salt' | 'seedKey' | 'only' | 'jobs'> & {
-  /** What will be graded; by default, the whole lab. `pieces` are the IDs of parts and steps. */
-  readonly targets?: readonly (GradeTarget & { readonly pieces?: readonly string[] })[];
+  /** What will be graded; by default, the whole lab. */
+  readonly targets?: readonly GradeTarget[];
   /**
    * If true, a scenario that throws or a reference solution that doesn't build is an error.
    * Otherwise, these are only warnings.

@@ -1,7 +1,6 @@
 /** Finds the existing grade item (an assignment in the table) that a `class` run should update. */
 import fs from 'node:fs';
 import path from 'node:path';
-import type { ClassTarget } from '../../../class/grading/grade-job.ts';
 import type { Roster } from '../../../class/people/roster.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { listKeys } from '../../../class/tables/cells.ts';
@@ -9,6 +8,7 @@ import { matchGradebookColumns } from '../../../class/tables/gradebook-column.ts
 import { isOverlapping, type GradeItem } from '../../../class/term/grade-items.ts';
 import type { SavedSuite } from '../../../class/term/ledger.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
+import type { GradeTarget } from '../../../kit/manifest.ts';
 
 /** What the command line asks for. */
 export type ItemQuery = {
@@ -22,7 +22,7 @@ export type ItemQuery = {
 };
 
 export type ItemMatch = {
-  readonly target: ClassTarget;
+  readonly target: GradeTarget;
   readonly query: ItemQuery;
   /** The existing grade item that this run updates. Undefined if the run creates a new one. */
   readonly item: GradeItem | undefined;

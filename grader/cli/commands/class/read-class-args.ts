@@ -1,21 +1,17 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { assertScenarioExists, parseTarget, targetNames } from '../../args/targets.ts';
+import { assertScenarioExists, parseSum, targetNames } from '../../args/targets.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 import { LABS, scenarioIds, type Lab } from '../../../labs/index.ts';
 import { isPenalty } from '../../../class/term/lateness.ts';
 import type { LatePolicy, Ledger } from '../../../class/term/ledger.ts';
-import { chooseAllScenarios } from '../../../engine/suites/choose-scenarios.ts';
+import { chooseScenarios } from '../../../engine/suites/choose-scenarios.ts';
 import type { CustomSuite } from '../../../engine/suites/load-suite.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import { parseDeadline } from '../../../class/download/parse-time.ts';
-import {
-  listPieces,
-  type ClassTarget,
-  type GradeSettings,
-} from '../../../class/grading/grade-job.ts';
+import type { GradeSettings } from '../../../class/grading/grade-job.ts';
 import { Journal } from '../../../class/grading/journal.ts';
 import { createRowFinder } from '../../../class/people/match-students.ts';
 import { Decisions } from '../../../class/people/decisions.ts';
@@ -76,31 +72,17 @@ export async function readClass(
 const namesTarget = (only: string | undefined): only is string =>
   only !== undefined && targetNames().includes(only);
 
-/** Combines parts and steps of one lab into a single column's target. @throws UsageError */
-function joinTargets(targets: readonly GradeTarget[]): ClassTarget {
-  const [first, other] = targets;
-  if (!first || targets.some(({ lab }) => lab !== first.lab))
-    throw new UsageError(
-      'A column can hold scores for only one lab: npm run class -- SUBMISSIONS/ lab3',
-    );
-  if (!other && first.step === undefined) return first;
-  const { lab } = first;
-  const counted = lab.parts.filter(({ challenge }) => !challenge).map(({ id }) => id);
-  const pieces = [...new Set(targets.flatMap(({ part, step }) => step ?? part?.id ?? counted))];
-  return { lab, pieces: pieces.toSorted() };
-}
-
 /** @throws UsageError if a requested step has no scenarios */
 export async function assertPieces(
-  targets: readonly ClassTarget[],
+  targets: readonly GradeTarget[],
   suite?: CustomSuite,
 ): Promise<void> {
-  for (const { lab, pieces } of targets)
-    if (pieces)
-      chooseAllScenarios(
-        suite?.entries ?? (await readSuite(lab)),
-        listPieces(suite?.lab ?? lab, pieces),
-      );
+  for (const target of targets.filter(({ pieces }) => pieces))
+    chooseScenarios(
+      suite?.entries ?? (await readSuite(target.lab)),
+      { ...target, lab: suite?.lab ?? target.lab },
+      undefined,
+    );
 }
 
 /**
@@ -112,10 +94,13 @@ export function readTargets(
   words: readonly string[],
   { only, column }: Flags<'class'>,
   suite?: Lab,
-): ClassTarget[] {
+): GradeTarget[] {
   const typed = namesTarget(only) ? [only] : words;
   const sums = column === undefined || typed.length === 0 ? typed : [typed.join('+')];
-  const named = sums.map((sum) => joinTargets(sum.split('+').map((word) => parseTarget(word))));
+  const named = sums
+    .map((sum) => parseSum(sum))
+    // A grading job has no field for a single step.
+    .map((one) => (one.step === undefined ? one : { lab: one.lab, pieces: [one.step] }));
   const other = named.find(({ lab }) => suite && lab.id !== suite.id)?.lab;
   if (other) throw new UsageError(`The suite is for ${suite?.id}, not for ${other.id}.`);
   if (only === undefined || namesTarget(only)) {

@@ -1,7 +1,7 @@
 /** Reuses the suite and salt from a column's previous run, and reports other flags that changed. */
 import path from 'node:path';
 import { readCourseVersion } from '../../../class/grading/course-version.ts';
-import type { ClassTarget, GradeSettings } from '../../../class/grading/grade-job.ts';
+import type { GradeSettings } from '../../../class/grading/grade-job.ts';
 import type { Journal } from '../../../class/grading/journal.ts';
 import type { Roster } from '../../../class/people/roster.ts';
 import { quote } from '../../../class/submission/items.ts';
@@ -26,6 +26,7 @@ import { UsageError } from '../../../engine/base/usage-error.ts';
 import type { CustomSuite } from '../../../engine/suites/load-suite.ts';
 import { readVersionedInputs } from '../../../engine/suites/outside-inputs.ts';
 import { readSuiteFiles } from '../../../engine/suites/suite-files.ts';
+import type { GradeTarget } from '../../../kit/manifest.ts';
 import { loadTypedSuite, readHandoutDefaults, resolveAssignment } from '../../args/assignment.ts';
 import { assertScenarioExists } from '../../args/targets.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
@@ -99,7 +100,7 @@ function matchItems(
 } {
   const { only } = readSettings(flags);
   const suiteName = typed.suite && path.basename(typed.suite.folder);
-  const match = (target: ClassTarget, column?: number): ItemMatch => {
+  const match = (target: GradeTarget, column?: number): ItemMatch => {
     const names = { target: nameTarget(target, only), name: suggestName(target, only, suiteName) };
     const query: ItemQuery = { lab: target.lab.id, ...names, column, suite: typed.saved };
     const item = findGradeItem(query, table);

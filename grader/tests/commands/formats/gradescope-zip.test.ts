@@ -5,7 +5,6 @@ import { unzipSync } from 'fflate';
 import { beforeAll, expect, test } from 'vitest';
 import { createAutograder } from '../../../cli/commands/gradescope.ts';
 import { ROOT } from '../../../engine/paths.ts';
-import { LABS, type Lab } from '../../../labs/index.ts';
 import { linkPackages } from '../../support/link-packages.ts';
 import { Gradescope } from '../../support/formats/schemas.ts';
 import { createSharedFolder, writeFiles } from '../../support/temp-folder.ts';
@@ -15,8 +14,7 @@ const inBox = (name: string): string => path.join(box, name);
 
 /** Unpacks the zip as Gradescope does, but reuses the installed packages. */
 beforeAll(() => {
-  const lab1 = LABS.find(({ id }) => id === 'lab1') as Lab;
-  const zip = createAutograder(lab1.id, ['--only 1a-first-call', '--salt x']);
+  const zip = createAutograder('lab1a+lab1b', ['--only 1a-first-call', '--salt x']);
   writeFiles(inBox('source'), unzipSync(zip));
   linkPackages(inBox('source/course'));
 });
@@ -78,11 +76,12 @@ test.skipIf(isWindows)('an autograder that cannot start says that nothing was gr
   expect([extra, status]).toEqual([{ not_graded: true }, 2]);
 });
 
-test("a new autograder's salt is printed, so that it can be reused", () => {
+test("a new autograder's salt and points are printed", () => {
   const file = inBox('new.zip');
-  const start = [path.join(ROOT, 'grader/start.mjs'), 'gradescope', 'lab1', file];
+  const start = [path.join(ROOT, 'grader/start.mjs'), 'gradescope', 'lab1a+lab1b', file];
   const { stdout } = spawnSync(process.execPath, start, { cwd: ROOT, encoding: 'utf8' });
   const [flag = 'nothing'] = /--salt \S{20}$/m.exec(stdout) ?? [];
   const script = unzipSync(fs.readFileSync(file))['run_autograder'];
   expect(new TextDecoder().decode(script)).toContain(`${flag} `);
+  expect(stdout).toContain('autograder points to 55.');
 });
