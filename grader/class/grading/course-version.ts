@@ -49,3 +49,21 @@ export function readCourseVersion(suite: SuiteFiles = new Map()): string {
     hash.update(`suite/${file}\n${content.toString('latin1').replaceAll('\r\n', '\n')}\0`);
   return hash.digest('hex').slice(0, 12);
 }
+
+/** Matches a literal `shows` or `showsFor` property in a suite's lab.ts. */
+const VISIBILITY = String.raw`\s*\b(?:shows:\s*(?:'\w+'|"\w+")|showsFor:\s*\{[^{}]*\})`;
+
+/**
+ * Returns the course's version, and the version of its tests. The second ignores what a suite shows
+ * in reports, which can't change a score.
+ */
+export function readVersions(suite?: SuiteFiles): { course: string; tests: string } {
+  const course = readCourseVersion(suite);
+  const manifest = suite?.get('lab.ts')?.toString('latin1') ?? '';
+  const scored = manifest
+    .replace(new RegExp(`${VISIBILITY},`, 'g'), '')
+    .replace(new RegExp(`,${VISIBILITY}(?=\\s*\\})`), '');
+  if (!suite || scored === manifest) return { course, tests: course };
+  const files = new Map(suite).set('lab.ts', Buffer.from(scored, 'latin1'));
+  return { course, tests: readCourseVersion(files) };
+}

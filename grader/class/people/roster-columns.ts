@@ -106,9 +106,11 @@ function findGithubColumns(ids: readonly Column[]): Column[] {
   return isClassroom50 ? ids.filter(({ name }) => name === 'username') : named;
 }
 
+/** @param graded the columns that are known to hold grades, whatever they look like */
 export function findColumns(
   header: readonly string[],
   rows: readonly (readonly string[])[],
+  graded: readonly number[] = [],
 ): RosterColumns {
   const all = header.map((name, index) => {
     const cells = rows.map((row) => row[index]?.trim() ?? '').filter(isFilled);
@@ -116,7 +118,10 @@ export function findColumns(
   });
   const own = all.filter(
     ({ name, index }) =>
-      !UNRELATED.test(name) && !GROUP.test(name) && !GRADE_SUFFIX.test(header[index] ?? ''),
+      !graded.includes(index) &&
+      !UNRELATED.test(name) &&
+      !GROUP.test(name) &&
+      !GRADE_SUFFIX.test(header[index] ?? ''),
   );
   const isId = (one: Column): boolean =>
     LOGIN.test(one.name) ||

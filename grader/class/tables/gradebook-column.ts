@@ -16,7 +16,7 @@ const CONTINUES = /^[.,_/+-]?[\p{L}\p{M}\p{N}]/u;
 
 /** Matches the suffixes that platforms append to an assignment's title. */
 const PLATFORM_SUFFIX =
-  /( \((\d+|real)\)|( points grade)? <[^<>]*>| \[[^[\]]*\] ?(\|\d+)?| ?\|\d+)$/;
+  /( \((\d+|real)\)|( points grade)? <[^<>]*>| points grade| \[[^[\]]*\] ?(\|\d+)?| ?\|\d+)$/;
 
 export const findTitle = (name: string): string => simplify(name).replace(PLATFORM_SUFFIX, '');
 
@@ -27,16 +27,23 @@ const beginsWith = (name: string, words: string): boolean =>
 const findColumns = (header: readonly string[], fits: (name: string) => boolean): number[] =>
   header.flatMap((name, i) => (fits(simplify(name)) ? [i] : []));
 
-/** Finds columns by their full header, falling back to the assignment title, then to a prefix. */
-export function matchGradebookColumns(header: readonly string[], typed: string): number[] {
+/** Finds columns by their full header, falling back to the assignment title. */
+export function findNamedColumns(header: readonly string[], typed: string): number[] {
   const wanted = simplify(typed);
-  const matches = [
-    findColumns(header, (name) => name === wanted),
-    findColumns(header, (name) => findTitle(name) === wanted),
-    findColumns(header, (name) => beginsWith(name, wanted)),
-  ];
-  return matches.find((found) => found.length > 0) ?? [];
+  const exact = findColumns(header, (name) => name === wanted);
+  return exact.length > 0 ? exact : findColumns(header, (name) => findTitle(name) === wanted);
 }
+
+/** Like `findNamedColumns`, but falls back to the columns that begin with `typed`. */
+export function matchGradebookColumns(header: readonly string[], typed: string): number[] {
+  const named = findNamedColumns(header, typed);
+  return named.length > 0
+    ? named
+    : findColumns(header, (name) => beginsWith(name, simplify(typed)));
+}
+
+export const isSameName = (one: string, other: string): boolean =>
+  simplify(one) === simplify(other);
 
 /** Returns the index of the one grade column that matches `typed`. @throws UsageError */
 export function findGradebookColumn(roster: Roster, typed: string): number {

@@ -38,12 +38,15 @@ export const nameTarget = (
   only?: string,
 ): string => only ?? pieces.map((id) => lab.id + id.toLowerCase()).join('+');
 
+/** Whether a name is a lab, a part, a step or a sum, rather than the scenario of a trial run. */
+export const isTargetName = (name: string): boolean => TARGET_NAME.test(name);
+
 /**
  * Whether two grading targets, such as `lab3b` and `lab3b1`, have a step in common. Returns true if
- * `one` is a scenario ID, because we don't know which step the scenario belongs to.
+ * either is a scenario ID, because we don't know which step the scenario belongs to.
  */
 export const isOverlapping = (one: string, other: string): boolean =>
-  !TARGET_NAME.test(one) ||
+  ![one, other].every(isTargetName) ||
   one.split('+').some((a) => other.split('+').some((b) => a.startsWith(b) || b.startsWith(a)));
 
 /** Returns the usual name for a new item, such as `lab1a` or `my-suite-a`. */

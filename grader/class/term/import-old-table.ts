@@ -11,9 +11,9 @@ import type { Journal, JournalLine } from '../grading/journal.ts';
 import type { Owner } from '../people/find-owners.ts';
 import { addTo } from '../people/people.ts';
 import { readNumber } from '../tables/cells.ts';
+import { isPlaceholder } from '../tables/statuses.ts';
 import type { LedgerEntry, Ledger, StudentRecord } from './ledger.ts';
 import type { Records } from './link-records.ts';
-import { isPlaceholder } from './manual-grades.ts';
 import { listEntries, attemptFromEntry } from './merge-attempts.ts';
 
 /** Parses a journal line's `student`, which is a submission's name without the file extension. */

@@ -5,7 +5,7 @@ import {
   toInstant,
   type Moment,
 } from '../../../class/download/parse-time.ts';
-import { isBefore } from '../../../class/term/lateness.ts';
+import { findPlatformTime, isBefore } from '../../../class/term/lateness.ts';
 import type { LatePolicy } from '../../../class/term/ledger.ts';
 import type { GradingSession } from '../../../class/term/open-session.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
@@ -62,6 +62,9 @@ export function checkDeadlines(
       ...attempts.map((one) => one.moment),
     ].flatMap((moment) => (moment ? toInstant(moment) : [])),
   );
+  const platformInstants = session.list.students
+    .flatMap(({ attempts }) => attempts.flatMap((one) => findPlatformTime(one) ?? []))
+    .map(toInstant);
   const deadlines = listDeadlines(session, policy);
   const questions = deadlines.flatMap(({ title, due, student }) => {
     const gap = instants.reduce(
@@ -73,9 +76,14 @@ export function checkDeadlines(
     const question =
       `? ${title}, ${formatMoment(due)}, is ${days} days from the nearest submission. ` +
       "If that's a mistake, correct it, with the year first and in full.";
-    // A long extension may be intentional, so report it only once.
-    if (student === undefined || instants.some((at) => at > toInstant(due))) return question;
-    const [key, reviewed = []] = [`${student} ${due.time}`, session.ledger.reviewedExtensions];
+    // A long extension may be intentional, and the times in the decisions file may be those of
+    // make-up work. So ask only once, unless the platform's own timestamps contradict the date.
+    if (platformInstants.some((at) => student === undefined || at > toInstant(due)))
+      return question;
+    const [key, reviewed = []] = [
+      `${student ?? ''} ${due.time}`,
+      session.ledger.reviewedExtensions,
+    ];
     if (reviewed.includes(key)) return [];
     session.ledger.reviewedExtensions = [...reviewed, key];
     return `${question} To accept it, rerun the command.`;

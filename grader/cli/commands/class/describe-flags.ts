@@ -27,6 +27,16 @@ export const showSuite = (suite: GradeItem['suite'], { folder }: KnownTable): st
       : 'the built-in tests'
     : `--suites ${quoteForShell(toTypedPath(path.resolve(folder, suite.path)))}`;
 
+export const describeFirstRun = (
+  suite: SavedSuite | undefined,
+  now: Cells,
+  table: KnownTable,
+): string =>
+  `Grading with ${showSuite(suite, table)}` +
+  (now['salt']
+    ? '.'
+    : '. There is no --salt, so the seeds are the ones that students see at home.');
+
 const NO_SALT = 'This run has no --salt. If earlier runs used a salt, pass it again.';
 
 export function describeFlagChanges(typed: Flags<'class'>, now: Cells, item?: GradeItem): string[] {
@@ -89,7 +99,7 @@ export function describeSuiteChanges(
       ? []
       : [`The previous run used ${before}; this run uses ${after}.`]),
     ...(now && old?.digest && old.digest !== now.digest
-      ? ["The suite's tests have changed since the previous run."]
+      ? ['The suite has changed since the previous run.']
       : []),
   ];
 }

@@ -4,7 +4,8 @@ import path from 'node:path';
 import type { Roster } from '../../../class/people/roster.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { listKeys } from '../../../class/tables/cells.ts';
-import { matchGradebookColumns } from '../../../class/tables/gradebook-column.ts';
+import { findNamedColumns } from '../../../class/tables/gradebook-column.ts';
+import type { ColumnPairs } from '../../../class/tables/pair-columns.ts';
 import { isOverlapping, type GradeItem } from '../../../class/term/grade-items.ts';
 import type { SavedSuite } from '../../../class/term/ledger.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
@@ -35,21 +36,23 @@ export type KnownTable = {
   readonly folder: string;
   readonly items: readonly GradeItem[];
   readonly roster: Roster | undefined;
+  /** The headers of the previous export, and where the table's columns are in the current one. */
+  readonly lastHeader: readonly string[];
+  readonly pairs: ColumnPairs;
 };
 
-/**
- * Returns the index of the item's column in the gradebook. Falls back to a similar header, since
- * the platform may rename the column.
- */
+/** Returns the index of the item's column in the gradebook, if it can be found with certainty. */
 export function locateItem(
   { column, columnKey }: GradeItem,
-  { roster }: KnownTable,
+  { roster, pairs }: KnownTable,
 ): number | undefined {
   if (!roster || column === undefined) return undefined;
-  const exact = listKeys(roster.header).indexOf(columnKey);
-  if (exact >= 0) return exact;
-  const [similar, other] = matchGradebookColumns(roster.header, column);
-  return other === undefined ? similar : undefined;
+  // An old ledger has no key for an item whose grades have all been replaced.
+  const [index = -1, other] =
+    columnKey === ''
+      ? findNamedColumns(roster.header, column)
+      : [listKeys(roster.header).indexOf(pairs.get(columnKey) ?? '')];
+  return index >= 0 && other === undefined ? index : undefined;
 }
 
 export const isInGradebook = (item: GradeItem, table: KnownTable): boolean =>
@@ -107,7 +110,8 @@ function findByDefault(
         `${inGradebook.map((item) => quote(item.column ?? '')).join(', ')}. ` +
         'Choose one with --column.',
     );
-  return inGradebook[0] ?? builtIn ?? items.find((item) => item.name === name);
+  const missing = items.find((item) => item.column !== undefined);
+  return inGradebook[0] ?? missing ?? builtIn ?? items.find((item) => item.name === name);
 }
 
 /** @throws UsageError if the command could mean several items */

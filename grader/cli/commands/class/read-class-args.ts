@@ -20,7 +20,6 @@ import type { Roster } from '../../../class/people/roster.ts';
 import { stripArchiveExtension } from '../../../class/submission/archives.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { nameClassFiles, type ClassFiles } from '../../../class/tables/class-files.ts';
-import { findGradebookColumn } from '../../../class/tables/gradebook-column.ts';
 import type { Flags } from '../declarations/index.ts';
 
 export type ClassSources = {
@@ -155,7 +154,7 @@ export function findDecisions(
     ledger?.decisionsPath && path.resolve(path.dirname(files.table), ledger.decisionsPath);
   const file = typed === undefined && earlier ? earlier : files.decisions;
   const isMissing = !fs.existsSync(file);
-  if (isMissing && earlier)
+  if (isMissing && earlier && !ledger.hasNoDecisions)
     throw new UsageError(
       `Can't find ${file}, and this table was last graded with the decisions in ${earlier}. ` +
         `Pass the file's location with --decisions, or use an empty file to discard all decisions.`,
@@ -164,7 +163,9 @@ export function findDecisions(
     return {
       file,
       remarks:
-        typed === undefined ? [] : [`Can't find ${typed}, so no decisions or teams were loaded.`],
+        (typed ?? earlier) === undefined
+          ? []
+          : [`Can't find ${typed ?? file}, so no decisions or teams were loaded.`],
     };
   const isOther = Boolean(earlier) && earlier !== file;
   const remarks = [
@@ -174,18 +175,6 @@ export function findDecisions(
     ...(isOther ? [`The decisions in ${earlier} no longer apply to this table.`] : []),
   ];
   return { file, remarks };
-}
-
-/** Returns the index of the roster column that `--column` selects. @throws UsageError */
-export function readColumn(
-  { column }: Flags<'class'>,
-  roster: Roster | undefined,
-  targets: number,
-) {
-  if (column === undefined || !roster) return undefined;
-  if (targets > 1)
-    throw new UsageError('--column requires a single lab: npm run class -- SUBMISSIONS/ lab3');
-  return findGradebookColumn(roster, column);
 }
 
 /** @throws UsageError */

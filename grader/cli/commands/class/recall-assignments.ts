@@ -1,14 +1,17 @@
 /** Reuses the suite and salt from a column's previous run, and reports other flags that changed. */
 import path from 'node:path';
-import { readCourseVersion } from '../../../class/grading/course-version.ts';
+import { readVersions } from '../../../class/grading/course-version.ts';
 import type { GradeSettings } from '../../../class/grading/grade-job.ts';
 import type { Journal } from '../../../class/grading/journal.ts';
 import type { Roster } from '../../../class/people/roster.ts';
 import { quote } from '../../../class/submission/items.ts';
+import { showKey } from '../../../class/tables/cells.ts';
 import type { ClassFiles } from '../../../class/tables/class-files.ts';
+import { locateColumns } from '../../../class/term/follow-columns.ts';
 import {
   hashVersion,
   isFromSuite,
+  isTargetName,
   listGradeItems,
   makeNameUnique,
   nameTarget,
@@ -31,18 +34,20 @@ import { loadTypedSuite, readHandoutDefaults, resolveAssignment } from '../../ar
 import { assertScenarioExists } from '../../args/targets.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
 import type { Flags } from '../declarations/index.ts';
+import { assertHasNoColumn, findTypedColumn, requireColumn } from './choose-column.ts';
 import {
   findGradeItem,
   findPredecessor,
   isSuiteGone,
-  isInGradebook,
   findStrandedSuite,
+  locateItem,
   type ItemMatch,
   type ItemQuery,
   type KnownTable,
 } from './find-grade-item.ts';
 import {
   askAboutLookalikes,
+  describeFirstRun,
   describeFlagChanges,
   describeFlags,
   describeSiblings,
@@ -50,7 +55,7 @@ import {
   listOmittedFlags,
   showSuite,
 } from './describe-flags.ts';
-import { assertPieces, readColumn, readSettings, readTargets } from './read-class-args.ts';
+import { assertPieces, readSettings, readTargets } from './read-class-args.ts';
 
 type SavedTable = {
   readonly files: ClassFiles;
@@ -106,15 +111,24 @@ function matchItems(
     const item = findGradeItem(query, table);
     return { target, query, item, previous: findPredecessor(query, table) ?? item };
   };
-  const targets = readTargets(words, flags, typed.suite?.lab);
-  if (flags.column === undefined && new Set(targets.map(({ lab }) => lab.id)).size === 1) {
+  let [targets, title] = [readTargets(words, flags, typed.suite?.lab), flags.column];
+  let column: number | undefined;
+  if (title !== undefined) {
+    const [target, other] = targets;
+    if (!target || other)
+      throw new UsageError('--column requires a single lab: npm run class -- SUBMISSIONS/ lab3');
+    column = findTypedColumn(
+      title,
+      { lab: target.lab.id, target: nameTarget(target, only) },
+      table,
+    );
+  } else if (new Set(targets.map(({ lab }) => lab.id)).size === 1) {
     // A gradebook column holds the total of all requested parts, so look them up as one target.
-    const [whole] = readTargets(words, { ...flags, column: '' }, typed.suite?.lab);
-    const item = whole && match(whole).item;
-    if (item?.column !== undefined && isInGradebook(item, table))
-      return matchItems(words, { ...flags, column: item.column }, typed, table);
+    const whole = readTargets(words, { ...flags, column: '' }, typed.suite?.lab);
+    const item = whole[0] && match(whole[0]).item;
+    if (item?.column !== undefined)
+      [targets, title, column] = [whole, item.column, requireColumn(item, table)];
   }
-  const column = readColumn(flags, table.roster, targets.length);
   // A suite can leave parts out. It's an error only if that leaves nothing to grade.
   const tested = targets.filter(
     ({ part }) => typed.suite?.lab.parts.find(({ id }) => id === part?.id)?.scenarios.length !== 0,
@@ -123,12 +137,9 @@ function matchItems(
   const skipped = targets
     .filter((target) => !graded.includes(target))
     .map((target) => `The suite has no scenarios for ${nameTarget(target)}, so it was skipped.`);
-  return {
-    title: flags.column,
-    column,
-    skipped,
-    matches: graded.map((target) => match(target, column)),
-  };
+  const matches = graded.map((target) => match(target, column));
+  if (column === undefined) for (const { item } of matches) assertHasNoColumn(item);
+  return { title, column, skipped, matches };
 }
 
 /** Finds the suite that a run without `--suites` reuses. @throws UsageError */
@@ -162,7 +173,6 @@ function recallSuiteFolder(
 /** Chooses a column's name, and the aliases that the decisions file can use for the column. */
 function nameColumn(
   { target, query, item }: ItemMatch,
-  title: string | undefined,
   suite: CustomSuite | undefined,
   { items }: KnownTable,
 ) {
@@ -173,7 +183,7 @@ function nameColumn(
   const aliases = [...new Set([...(item?.aliases ?? []), usual])].filter(
     (alias) => isTrial || !items.some((other) => other.name === alias),
   );
-  return { ...target, item, name, aliases, otherNames: [title ?? [], aliases].flat() };
+  return { ...target, item, name, aliases };
 }
 
 const LEGACY_SEEDS =
@@ -209,7 +219,14 @@ const listReviewItems = (
   table: KnownTable,
 ) => ({
   questions: matches.flatMap((match) => askAboutLookalikes(match, table)),
-  omittedFlags: [...new Set(matches.flatMap(({ previous }) => listOmittedFlags(typed, previous)))],
+  // A trial run with `--only` often uses fewer seeds on purpose.
+  omittedFlags: [
+    ...new Set(
+      matches.flatMap(({ item, previous }) =>
+        listOmittedFlags(typed, isTargetName(previous?.target ?? '') ? previous : item),
+      ),
+    ),
+  ],
 });
 
 /** Resolves the assignment of each column that the command asks for. @throws UsageError */
@@ -221,7 +238,11 @@ export async function recallAssignments(
 ) {
   const { files, ledger, journal, roster } = saved;
   const items = listGradeItems(ledger, journal);
-  const table = { folder: path.dirname(files.table), items, roster };
+  const [pairs, lastHeader] = [
+    locateColumns(ledger, roster),
+    ledger?.layout.roster.map(showKey) ?? [],
+  ];
+  const table = { folder: path.dirname(files.table), items, roster, lastHeader, pairs };
   const describe = (suite: CustomSuite | undefined, folder = '') =>
     suite && describeSuite(suite, relativeToTable(files, folder));
   const typedSuite = await loadTypedSuite(typed);
@@ -245,18 +266,24 @@ export async function recallAssignments(
   if (suite && settings.only !== undefined) assertScenarioExists(suite.lab, settings.only);
   const savedSuite = typedInfo ?? (await describe(suite, defaults.suiteFolder));
   const savedFlags = describeFlags(flags, policy);
-  const course = readCourseVersion(suite && (await readVersionedInputs(suite)));
-  const version = hashVersion(course, savedFlags);
-  const targets = matches.map((match) => nameColumn(match, title, suite, table));
+  const { course, tests } = readVersions(suite && (await readVersionedInputs(suite)));
+  const version = hashVersion(tests, savedFlags);
+  const targets = matches.map((match) => nameColumn(match, suite, table));
   const remarks = [
     ...skipped,
     ...describeSeeds(settings, saved),
-    ...(previous ? describeSuiteChanges(typed, savedSuite, previous, table) : []),
+    ...(previous
+      ? describeSuiteChanges(typed, savedSuite, previous, table)
+      : [describeFirstRun(savedSuite, savedFlags, table)]),
     ...describeFlagChanges(typed, savedFlags, previous),
     ...new Set(matches.flatMap((match) => describeSiblings(match, savedSuite, table))),
   ];
   const notices = { remarks, ...listReviewItems(matches, typed, table) };
-  return { targets, suite, settings, course, version, column, notices, savedSuite, savedFlags };
+  const gradeColumns = [column, ...items.map((item) => locateItem(item, table))].flatMap(
+    (i) => i ?? [],
+  );
+  const found = { gradeColumns, items, targets, title, column, notices };
+  return { ...found, suite, settings, course, tests, version, savedSuite, savedFlags };
 }
 
 export type RecalledAssignments = Awaited<ReturnType<typeof recallAssignments>>;

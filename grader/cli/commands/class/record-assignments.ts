@@ -16,7 +16,7 @@ const hasOtherTests = ({ suite, flags }: GradeItem, hasSuite: boolean, now: Cell
  */
 export function recordAssignments(
   { ledger, columns, selectedKeys }: GradingSession,
-  { targets, settings, course, savedSuite, savedFlags }: RecalledAssignments,
+  { targets, settings, tests, savedSuite, savedFlags }: RecalledAssignments,
 ): void {
   for (const { name, item, aliases, ...asked } of targets) {
     const column = columns.find((one) => one.name === name);
@@ -24,7 +24,7 @@ export function recordAssignments(
     const old = ledger.assignments?.find((one) => one.name === name);
     const flags = (selectedKeys && item?.flags) ?? savedFlags;
     const suite = selectedKeys && old ? old.suite : savedSuite;
-    const version = hashVersion(course, flags);
+    const version = hashVersion(tests, flags);
     const isChanged = item && hasOtherTests(item, suite !== undefined, flags);
     const assumedVersion = old?.assumedVersion ?? (isChanged ? '' : version);
     const legacySalt = settings.seedKey ?? (old ? old.legacySalt : item?.flags?.['salt']);
@@ -36,6 +36,7 @@ export function recordAssignments(
     ];
     // Keep the previous late policy if this run omits it, so that later runs can still warn.
     const { due, late } = item?.flags ?? {};
-    (ledger.flags ??= {})[name] = { ...(due && late && { due, late }), ...flags };
+    const title = savedFlags['column'] && { column: savedFlags['column'] };
+    (ledger.flags ??= {})[name] = { ...(due && late && { due, late }), ...flags, ...title };
   }
 }

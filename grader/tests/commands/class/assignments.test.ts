@@ -266,3 +266,30 @@ test('using --salt on a table without a ledger warns that the seeds may differ',
   fs.rmSync(`${top}/grades.ledger.json`);
   expect((await run({ ...LATE, salt: 'old' })).said).toContain('different seeds');
 });
+
+test("a trial's suite carries over to the whole lab, but its --seeds don't", async () => {
+  const { run } = startTerm();
+  const runTasks = (tasks, onEnd) =>
+    gradeWithStubSuite(tasks, (task, result) => onEnd(task, { ...result, score: 5 }));
+  await run({ ...SUITE, column: 'One', only: 'large', seeds: 2, runTasks });
+  expect(await run({ column: 'One' })).toMatchObject({ code: 0, table: { One: '101,' } });
+});
+
+test("an adjustment for a lab applies to its suite's column, if there is only one", async () => {
+  const { run } = startTerm({
+    ...stubSuite('b', 'lab1', 2),
+    'grades.decisions.csv': 'submission,students,note,lab,points\n,ada,Typo,lab1,+5\n',
+  });
+  expect(await run({ ...SUITE, column: 'One' })).toMatchObject({ code: 0, table: { One: '106,' } });
+  const table = { One: '106,', Two: '201,' };
+  expect(await run({ suites: 'b', column: 'Two' })).toMatchObject({ code: 1, table });
+});
+
+test('changing what a suite shows makes no grade outdated', async () => {
+  const { top, run } = startTerm();
+  await run({ ...SUITE, column: 'One' });
+  await run(LATE);
+  const manifest = fs.readFileSync(`${top}/a/tests/lab.ts`, 'utf8');
+  writeFiles(top, { 'a/tests/lab.ts': manifest.replace('parts:', "shows: 'claim', $&") });
+  expect(await run()).toMatchObject({ code: 0, said: expect.stringContaining('1 new grade') });
+});

@@ -73,7 +73,7 @@ test.each([
 test('an old computed score counts as manual once a newer score has been imported', () => {
   const record = createRecord('');
   const cells = ['5', '7', '5'].map((lab1) => {
-    applyRosterRow(record, { lab1 });
+    applyRosterRow(record, { lab1 }, ['lab1']);
     return composeCell(record, 'lab1');
   });
   expect(cells).toEqual(['9', '9', '5']);
@@ -83,7 +83,7 @@ test('an overwritten manual grade stays overwritten until the gradebook changes'
   const record = createRecord('0', { manualEdits: { lab1: '3' } });
   overwriteManualGrade(record, 'lab1');
   const cells = ['0', '1', '0'].map((lab1) => {
-    applyRosterRow(record, { lab1 });
+    applyRosterRow(record, { lab1 }, ['lab1']);
     return composeCell(record, 'lab1');
   });
   expect(cells).toEqual(['9', '1', '0']);
@@ -91,6 +91,6 @@ test('an overwritten manual grade stays overwritten until the gradebook changes'
 
 test('only a new manual grade in the gradebook replaces a manual grade in the table', () => {
   const take = (lab1: string) =>
-    applyRosterRow(createRecord('2', { manualEdits: { lab1: '3' } }), { lab1 });
+    applyRosterRow(createRecord('2', { manualEdits: { lab1: '3' } }), { lab1 }, ['lab1']);
   expect(['2', '3', '7', '', '4'].map(take)).toEqual([[], [], [], [], ['lab1']]);
 });

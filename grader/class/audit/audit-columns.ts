@@ -1,0 +1,124 @@
+/** Checks that each assignment is still in its own column, and has its own tests. */
+import { quote } from '../submission/items.ts';
+import { showKey } from '../tables/cells.ts';
+import { findTitle, isSameName } from '../tables/gradebook-column.ts';
+import { pairColumns } from '../tables/pair-columns.ts';
+import { isSameGrade } from '../tables/statuses.ts';
+import { isTargetName, type GradeItem } from '../term/grade-items.ts';
+import type { GradingSession } from '../term/open-session.ts';
+import type { AuditedCell, AuditedTable } from './read-cells.ts';
+
+export type ColumnInputs = {
+  readonly session: GradingSession;
+  readonly items: readonly GradeItem[];
+  /** The value of `--column` on this run's command line. */
+  readonly typedColumn: string | undefined;
+  /** Whether the run uses the built-in tests although no flag asked for them. */
+  readonly hasDefaultTests: boolean;
+};
+
+const showColumn = (key: string): string => quote(showKey(key));
+
+/** Lists the assignments that left their gradebook column, although no flag asked for that. */
+export function listStrayMoves({ session, items, typedColumn }: ColumnInputs): string[] {
+  const located = pairColumns(
+    session.before.rosterKeys,
+    items.filter(({ column }) => column !== undefined).map(({ columnKey }) => columnKey),
+    session.list.roster,
+  );
+  return session.columns.flatMap(({ name, key }) => {
+    const { column, columnKey = '' } = items.find((item) => item.name === name) ?? {};
+    if (column === undefined || columnKey === '' || located.get(columnKey) === key) return [];
+    const isAskedFor =
+      typedColumn !== undefined &&
+      (!isSameName(typedColumn, column) ||
+        isSameName(typedColumn, showKey(key)) ||
+        (!located.has(columnKey) && isSameName(typedColumn, findTitle(showKey(key)))));
+    return isAskedFor
+      ? []
+      : `${name} would move from ${showColumn(columnKey)} to ${showColumn(key)}.`;
+  });
+}
+
+/** Asks about a column that a suite filled, and that now gets the scores of the built-in tests. */
+function askAboutDroppedSuite({ session, hasDefaultTests }: ColumnInputs): string[] {
+  const { columns, before, pairs } = session;
+  return columns.flatMap(({ key, lab, target }) => {
+    const last = before.assignments.findLast(
+      (one) => one.lab === lab && (pairs.get(one.columnKey) ?? one.columnKey) === key,
+    );
+    const isSameWork = last?.target === target || !isTargetName(last?.target ?? '');
+    return hasDefaultTests && last?.suite && isSameWork
+      ? `? ${showColumn(key)} was last graded with a suite, but this run used the built-in tests. ` +
+          'Rerun the command with --suites or --no-suites.'
+      : [];
+  });
+}
+
+/**
+ * Asks about a column whose scores have all turned up in a new column. Without IDs, that's the only
+ * sign that the column was renamed and a different one took its title.
+ */
+function askAboutTakenTitle({ session }: ColumnInputs, { keys, cells }: AuditedTable): string[] {
+  const known = new Set(session.pairs.values());
+  const newKeys = keys.filter(
+    (key) =>
+      !known.has(key) &&
+      session.layout.roster.includes(key) &&
+      !session.before.columnKeys.includes(key),
+  );
+  const listWritten = ({ old, oldKey }: AuditedCell): number[] => old?.writtenScores[oldKey] ?? [];
+  const filled = new Set([...session.columns, ...session.otherColumns].map(({ key }) => key));
+  return [...filled].flatMap((key) => {
+    const own = cells.filter(
+      (cell) => cell.key === key && listWritten(cell).some((score) => score > 0),
+    );
+    const countScores = (other: string): number =>
+      own.filter((cell) =>
+        listWritten(cell).some((score) =>
+          isSameGrade(other, cell.record.rosterRow[other], `${score}`),
+        ),
+      ).length;
+    if (countScores(key) > 0) return [];
+    const heir = newKeys.find((other) => countScores(other) > own.length / 2);
+    return heir === undefined
+      ? []
+      : `? The export has this table's scores for ${showColumn(key)} in the new column ` +
+          `${showColumn(heir)}. If the assignment was renamed, don't import the table. Grade the ` +
+          'assignment again, with its new title in --column.';
+  });
+}
+
+/** Asks about a `--column` that hasn't changed, but now selects a different column. */
+function askAboutTakenName({ session, items, typedColumn = '' }: ColumnInputs): string[] {
+  return session.columns.flatMap(({ name, key, formerKey = key }) => {
+    const { column = '' } = items.find((item) => item.name === name) ?? {};
+    return formerKey !== key && column !== '' && isSameName(typedColumn, column)
+      ? `? --column ${quote(column)} used to select ${showColumn(formerKey)}, and now selects ` +
+          `${showColumn(key)}. If that's a mistake, rerun the command with the full header.`
+      : [];
+  });
+}
+
+export const askAboutColumns = (run: ColumnInputs, table: AuditedTable): string[] => [
+  ...askAboutDroppedSuite(run),
+  ...askAboutTakenName(run),
+  ...askAboutTakenTitle(run, table),
+];
+
+/** Names the grade columns that the previous table had, and that this one leaves out. */
+export function describeHiddenColumns(
+  { session, items }: ColumnInputs,
+  { keys }: AuditedTable,
+): string[] {
+  const { before, pairs, columns } = session;
+  const hidden = items
+    .filter(({ name }) => !columns.some((column) => column.name === name))
+    .map(({ columnKey }) => columnKey)
+    .filter((key) => before.columnKeys.includes(key) && !keys.includes(pairs.get(key) ?? key));
+  return [...new Set(hidden)].map(
+    (key) =>
+      `The export has no column ${showColumn(key)}, so the table no longer shows it. Its grades ` +
+      'are still saved.',
+  );
+}

@@ -1,0 +1,170 @@
+/** Checks that each row of the decisions file was applied, or belongs to another lab. */
+import { LABS } from '../../labs/index.ts';
+import type { Decision } from '../people/decision.ts';
+import { findNamedStudents, type Decisions } from '../people/decisions.ts';
+import { simplifyColumn, type Override } from '../people/overrides.ts';
+import { quote } from '../submission/items.ts';
+import { hasOwnDecisions } from '../tables/class-files.ts';
+import { matchGradebookColumns } from '../tables/gradebook-column.ts';
+import type { ClassGrades } from '../term/compute-grades.ts';
+import { appliesTo } from '../term/find-overrides.ts';
+import { isOverlapping, isTargetName, type GradeItem } from '../term/grade-items.ts';
+import { findPlatformTime } from '../term/lateness.ts';
+import { digestOf } from '../term/ledger.ts';
+import { relativeToTable, type GradingSession } from '../term/open-session.ts';
+import { listTitles } from '../term/place-columns.ts';
+
+export type DecisionInputs = {
+  readonly session: GradingSession;
+  readonly items: readonly GradeItem[];
+  readonly grades: ClassGrades;
+  readonly decisions: Decisions;
+  /** The table's own decisions file, if this run uses a different one. */
+  readonly unread: Decisions | undefined;
+};
+
+type ReviewItem = {
+  readonly row: Decision;
+  readonly problem: string;
+  /** Whether the row may be right as it is. If so, it needs review only once. */
+  readonly mayBeRight: boolean;
+};
+
+/** Identifies a row by its content, which stays the same when other rows are added. */
+const hashRow = ({ location: _, note: __, ...row }: Decision, ...context: string[]): string =>
+  digestOf(JSON.stringify([row, context]));
+
+/** Whether the name is a real lab, part, step or sum. */
+const isCourseTarget = (name: string): boolean =>
+  isTargetName(name) &&
+  name
+    .split('+')
+    .every((piece) =>
+      LABS.some(({ id, parts }) =>
+        parts.some(({ steps }) =>
+          steps.some((step) => `${id}${step.id}`.toLowerCase().startsWith(piece)),
+        ),
+      ),
+    );
+
+/** Explains why a row that this run didn't apply can't be left to a different run. */
+function checkUnapplied(row: Override, { session, items }: DecisionInputs): ReviewItem[] {
+  const { columns, otherColumns, files, list, column, ledger } = session;
+  const names = columns.map(({ name }) => name).join(' or ');
+  const flag = (reason: string, mayBeRight = !hasOwnDecisions(files)): ReviewItem[] => {
+    const problem = `${quote(row.rawLab)} ${reason}. To apply the row to this run, enter ${names} under "lab".`;
+    return [{ row, problem, mayBeRight }];
+  };
+  const isOtherName = items.some(
+    ({ name }) => simplifyColumn(name) === row.lab && !columns.some((one) => one.name === name),
+  );
+  if (columns.some((one) => appliesTo(row, one)))
+    return flag(
+      'names several columns',
+      otherColumns.some(({ name }) => name === row.rawLab),
+    );
+  if (isOtherName || otherColumns.some((one) => appliesTo(row, one))) return [];
+  const leftTitles = columns.flatMap(({ key, formerKey = key }) =>
+    formerKey === key ? [] : listTitles(ledger, formerKey),
+  );
+  if (leftTitles.some((title) => simplifyColumn(title) === row.lab))
+    return flag('is the column that these grades have just left', true);
+  const matches = matchGradebookColumns(list.roster?.header ?? [], row.rawLab);
+  if (isCourseTarget(row.lab)) {
+    const isOurs = columns.some(
+      ({ lab, target }) =>
+        row.lab.startsWith(lab) && isTargetName(target) && isOverlapping(row.lab, target),
+    );
+    return isOurs ? flag("overlaps this run's parts, but isn't one of the table's columns") : [];
+  }
+  return matches.length > 0 && !matches.includes(column ?? -1)
+    ? []
+    : flag("isn't a lab or a column of this table");
+}
+
+/** Finds the rows that matched a column and a student, but still had no effect. */
+function checkApplied({ session, grades }: DecisionInputs): ReviewItem[] {
+  const students = new Map(session.list.students.map((one) => [one.studentKey, one]));
+  return [...session.overrides].flatMap(([studentKey, rows]) => {
+    const student = students.get(studentKey);
+    const own = (student && grades.get(student)) ?? [];
+    const { attempts = [] } = student ?? {};
+    const label = session.records.get(studentKey)?.label ?? 'the student';
+    return rows.flatMap((row) => {
+      const isAdjusted = own.some(({ adjustments }) => adjustments.includes(row));
+      if (row.points && !isAdjusted)
+        return { row, problem: `${label} has no score to adjust.`, mayBeRight: true };
+      const isDated = attempts.length > 0 && attempts.every((one) => findPlatformTime(one));
+      const problem = `the platform's timestamp for ${label} takes priority over "handed in".`;
+      return row.handedIn && isDated ? { row, problem, mayBeRight: true } : [];
+    });
+  });
+}
+
+/** Finds the rows that assign or exclude a submission that no download has ever contained. */
+function checkAssignments({ session, decisions }: DecisionInputs): ReviewItem[] {
+  // A shared file has rows for other tables, and older ledgers don't say which rows were applied.
+  if (!hasOwnDecisions(session.files) || !session.ledger.seenDecisions) return [];
+  const { people } = session.list;
+  return (
+    decisions
+      .listUnused()
+      // A row can name a student who hasn't submitted yet.
+      .filter(({ submission }) => !(people && findNamedStudents(people, submission)))
+      .map((row) => ({
+        row,
+        problem: `no submission is named ${quote(row.submission)}.`,
+        mayBeRight: true,
+      }))
+  );
+}
+
+/** Finds the rows that were added to the table's own file while it uses a different one. */
+function checkUnread({ session: { files }, unread }: DecisionInputs): ReviewItem[] {
+  const problem = `this table uses the decisions in ${files.decisions}. Move the row there.`;
+  return [...(unread?.overrides ?? []), ...(unread?.lines ?? [])].map((row) => ({
+    row,
+    problem,
+    mayBeRight: true,
+  }));
+}
+
+/** Asks about each row that wasn't applied, and records the rows that shouldn't be asked again. */
+export function auditDecisions(run: DecisionInputs): string[] {
+  const { session, decisions, unread } = run;
+  const { ledger, files, columns, overrides, before } = session;
+  const applied = new Set([...overrides.values()].flat());
+  const context = columns.map(({ name }) => name);
+  const unapplied = decisions.overrides
+    .filter((row) => !applied.has(row))
+    .flatMap((row) => checkUnapplied(row, run));
+  const reviewItems = [
+    ...[...unapplied, ...checkApplied(run)].map((one) => ({
+      ...one,
+      hash: hashRow(one.row, ...context),
+    })),
+    ...[...checkAssignments(run), ...checkUnread(run)].map((one) => ({
+      ...one,
+      hash: hashRow(one.row),
+    })),
+  ];
+  // A run that switches files has already said that the old one no longer applies.
+  const isSwitch =
+    unread !== undefined && before.decisionsPath === relativeToTable(files, unread.file);
+  const retired = isSwitch ? checkUnread(run).map(({ row }) => row) : [];
+  const seen = new Set([...(ledger.seenDecisions ?? []), ...retired.map((row) => hashRow(row))]);
+  const open = reviewItems.filter(({ hash, mayBeRight }) => !mayBeRight || !seen.has(hash));
+  const hashes = [...decisions.lines.map((row) => hashRow(row)), ...open.map(({ hash }) => hash)];
+  ledger.seenDecisions = [...new Set([...seen, ...hashes])];
+  const isForgotten =
+    !hasOwnDecisions(files) && ledger.decisionsPath !== relativeToTable(files, files.decisions);
+  return [
+    ...open.map(
+      ({ row, problem, mayBeRight }) =>
+        `? ${row.location} wasn't applied: ${problem}${mayBeRight ? ' If the row is correct, rerun the command.' : ''}`,
+    ),
+    ...(isForgotten
+      ? [`? The table didn't record ${files.decisions}. Pass --decisions every time.`]
+      : []),
+  ];
+}

@@ -1,0 +1,37 @@
+/** A copy of what the table held before a run, which the audit compares the result with. */
+import type { Cells } from '../tables/cells.ts';
+import type { Ledger, SavedAssignment, StudentRecord } from './ledger.ts';
+
+export type RowSnapshot = Pick<StudentRecord, 'rosterRow' | 'manualEdits' | 'writtenScores'> & {
+  /** The student's row in the previous table, with any edits. Undefined if it had no such row. */
+  readonly cells: Cells | undefined;
+  readonly overwritten: Cells;
+  readonly grades: readonly Pick<StudentRecord['grades'][number], 'lab' | 'columnKey'>[];
+};
+
+export type TableSnapshot = {
+  readonly columnKeys: readonly string[];
+  readonly rosterKeys: readonly string[];
+  readonly assignments: readonly SavedAssignment[];
+  readonly decisionsPath: string | undefined;
+  readonly rows: ReadonlyMap<StudentRecord, RowSnapshot>;
+};
+
+/** Call after reading the instructor's edits, and before anything else changes the ledger. */
+export function takeSnapshot(ledger: Ledger, hasTable: boolean): TableSnapshot {
+  const copy = (record: StudentRecord): RowSnapshot => ({
+    cells: hasTable && Object.keys(record.savedRow).length > 0 ? { ...record.savedRow } : undefined,
+    rosterRow: { ...record.rosterRow },
+    manualEdits: { ...record.manualEdits },
+    writtenScores: structuredClone(record.writtenScores),
+    overwritten: { ...record.overwritten },
+    grades: record.grades.map(({ lab, columnKey }) => ({ lab, columnKey })),
+  });
+  return {
+    columnKeys: [...ledger.columnKeys],
+    rosterKeys: ledger.layout.roster,
+    assignments: structuredClone(ledger.assignments ?? []),
+    decisionsPath: ledger.decisionsPath,
+    rows: new Map(ledger.students.map((record) => [record, copy(record)])),
+  };
+}

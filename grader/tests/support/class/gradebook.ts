@@ -1,0 +1,112 @@
+/** A course platform's gradebook. The formats are reconstructed from the platforms' documentation. */
+import { formatCsv } from '../../../class/tables/csv.ts';
+
+export type Column = {
+  readonly id: number;
+  title: string;
+  maximum: number;
+  /** The cells, by login. */
+  readonly cells: Record<string, string>;
+};
+
+type Format = {
+  readonly hasIds: boolean;
+  readonly header: readonly string[];
+  readonly identify: (login: string, index: number) => string[];
+  readonly nameColumn: (column: Column) => string;
+};
+
+const nameOf = (login: string): string => login.replace(/^./, (first) => first.toUpperCase());
+
+const FORMATS = {
+  Canvas: {
+    hasIds: true,
+    header: ['Student', 'ID', 'SIS Login ID', 'Section'],
+    identify: (login, i) => [`Li, ${nameOf(login)}`, `${4101 + i}`, login, 'DS 1'],
+    nameColumn: ({ title, id }) => `${title} (${id})`,
+  },
+  Blackboard: {
+    hasIds: true,
+    header: ['Last Name', 'First Name', 'Username'],
+    identify: (login) => ['Li', nameOf(login), login],
+    nameColumn: ({ title, maximum, id }) => `${title} [Total Pts: ${maximum} Score] |${id}`,
+  },
+  Brightspace: {
+    hasIds: false,
+    header: ['Username', 'Last Name', 'First Name'],
+    identify: (login) => [`#${login}`, 'Li', nameOf(login)],
+    nameColumn: ({ title, maximum }) =>
+      `${title} Points Grade <Numeric MaxPoints:${maximum} Weight:${maximum / 10}>`,
+  },
+  Moodle: {
+    hasIds: false,
+    header: ['First name', 'Last name', 'Email address'],
+    identify: (login) => [nameOf(login), 'Li', `${login}@example.org`],
+    nameColumn: ({ title }) => `Assignment: ${title} (Real)`,
+  },
+  spreadsheet: {
+    hasIds: false,
+    header: ['Login'],
+    identify: (login) => [login],
+    nameColumn: ({ title }) => title,
+  },
+} satisfies Record<string, Format>;
+
+export type Platform = keyof typeof FORMATS;
+export const PLATFORMS = Object.keys(FORMATS) as Platform[];
+
+export class Gradebook {
+  readonly columns: Column[] = [];
+  readonly platform: Platform;
+  readonly format: Format;
+  readonly #logins: readonly string[];
+
+  constructor(platform: Platform, logins: readonly string[]) {
+    [this.platform, this.format, this.#logins] = [platform, FORMATS[platform], logins];
+  }
+
+  add(title: string): Column {
+    const column = { id: 8801 + this.columns.length, title, maximum: 100, cells: {} };
+    this.columns.push(column);
+    return column;
+  }
+
+  /** Returns what an instructor would pass to `--column`. */
+  typeTitle({ title }: Column): string {
+    return this.platform === 'Moodle' ? `Assignment: ${title}` : title;
+  }
+
+  export(columns: readonly Column[] = this.columns): string {
+    const { header, identify, nameColumn } = this.format;
+    const points = ['    Points Possible', '', '', '', ...columns.map(({ maximum }) => maximum)];
+    const empty = this.platform === 'Moodle' ? '-' : '';
+    return formatCsv([
+      [...header, ...columns.map(nameColumn)],
+      ...(this.platform === 'Canvas' ? [points] : []),
+      ...this.#logins.map((login, i) => [
+        ...identify(login, i),
+        ...columns.map(({ cells }) => cells[login] ?? empty),
+      ]),
+    ]);
+  }
+
+  /** Returns a table's grade cells, by student and column. Numbers lose their trailing zeros. */
+  readGrades(table: readonly (readonly string[])[]): string[][] {
+    return table
+      .slice(-this.#logins.length)
+      .map((row) => row.slice(this.format.header.length).map(simplifyCell));
+  }
+
+  /** Imports a table that was made from an export of `columns`. Empty cells change nothing. */
+  import(table: readonly (readonly string[])[], columns: readonly Column[] = this.columns): void {
+    const grades = this.readGrades(table);
+    for (const [row, login] of this.#logins.entries())
+      for (const [i, { cells }] of columns.entries()) {
+        const cell = grades[row]?.[i] ?? '';
+        if (cell !== '') cells[login] = Number.isNaN(Number(cell)) ? cell : Number(cell).toFixed(2);
+      }
+  }
+}
+
+export const simplifyCell = (cell = ''): string =>
+  /^[\d.]+$/.test(cell) ? `${Number(cell)}` : cell.replace(/^-$/, '');
