@@ -148,3 +148,12 @@ export function listImportChanges(
     )
     .map((cell) => toChange(cell, cell.exported));
 }
+
+/** Lists the students whose rows have left the table, and who have scores only in other labs. */
+export function listDropped({ before, columns }: GradingSession): string[] {
+  return [...before.rows].flatMap(([{ label, savedRow, grades }, { cells }]) => {
+    const isGone = cells !== undefined && Object.keys(savedRow).length === 0;
+    const isListed = grades.some(({ gradeItem }) => columns.some(({ name }) => name === gradeItem));
+    return isGone && grades.length > 0 && !isListed ? label : [];
+  });
+}

@@ -100,25 +100,41 @@ function askAboutTakenName({ session, items, typedColumn = '' }: ColumnInputs): 
   });
 }
 
+/** Lists the previous table's columns that had grades or edits, and that this table leaves out. */
+function listHiddenKeys({ session }: ColumnInputs, { keys }: AuditedTable): string[] {
+  const { before, pairs, columns } = session;
+  const used = [...before.rows.values()].flatMap(({ grades, manualEdits }) => [
+    ...grades.map(({ columnKey }) => columnKey),
+    ...Object.keys(manualEdits),
+  ]);
+  return [...new Set(used)].filter(
+    (key) =>
+      before.columnKeys.includes(key) &&
+      !keys.includes(pairs.get(key) ?? key) &&
+      !columns.some(({ formerKey }) => formerKey === key),
+  );
+}
+
+/** Without a ledger, a column that has left the export may be the one with the earlier grades. */
+function askAboutUnknownColumns(run: ColumnInputs, table: AuditedTable): string[] {
+  const { before, columns } = run.session;
+  const isNew = columns.some(({ key }) => !before.columnKeys.includes(key));
+  const hidden = run.items.length === 0 && isNew ? listHiddenKeys(run, table) : [];
+  if (hidden.length === 0) return [];
+  return [
+    `? This table has no ledger, and the export lacks its ${hidden.map(showColumn).join(', ')}. If ` +
+      'the assignment was renamed, regrade every download, and copy any manual grades from the backup.',
+  ];
+}
+
 export const askAboutColumns = (run: ColumnInputs, table: AuditedTable): string[] => [
   ...askAboutDroppedSuite(run),
   ...askAboutTakenName(run),
   ...askAboutTakenTitle(run, table),
+  ...askAboutUnknownColumns(run, table),
 ];
 
-/** Names the grade columns that the previous table had, and that this one leaves out. */
-export function describeHiddenColumns(
-  { session, items }: ColumnInputs,
-  { keys }: AuditedTable,
-): string[] {
-  const { before, pairs, columns } = session;
-  const hidden = items
-    .filter(({ name }) => !columns.some((column) => column.name === name))
-    .map(({ columnKey }) => columnKey)
-    .filter((key) => before.columnKeys.includes(key) && !keys.includes(pairs.get(key) ?? key));
-  return [...new Set(hidden)].map(
-    (key) =>
-      `The export has no column ${showColumn(key)}, so the table no longer shows it. Its grades ` +
-      'are still saved.',
+export const describeHiddenColumns = (run: ColumnInputs, table: AuditedTable): string[] =>
+  listHiddenKeys(run, table).map(
+    (key) => `The export has no column ${showColumn(key)}, so the table no longer shows it.`,
   );
-}

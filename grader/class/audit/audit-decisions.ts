@@ -21,6 +21,7 @@ export type DecisionInputs = {
   readonly decisions: Decisions;
   /** The table's own decisions file, if this run uses a different one. */
   readonly unread: Decisions | undefined;
+  readonly hasTypedDecisions: boolean;
 };
 
 type ReviewItem = {
@@ -119,49 +120,50 @@ function checkAssignments({ session, decisions }: DecisionInputs): ReviewItem[] 
   );
 }
 
+const listRows = (file: Decisions | undefined): Decision[] =>
+  file ? [...file.overrides, ...file.lines] : [];
+
 /** Finds the rows that were added to the table's own file while it uses a different one. */
-function checkUnread({ session: { files }, unread }: DecisionInputs): ReviewItem[] {
-  const problem = `this table uses the decisions in ${files.decisions}. Move the row there.`;
-  return [...(unread?.overrides ?? []), ...(unread?.lines ?? [])].map((row) => ({
-    row,
-    problem,
-    mayBeRight: true,
-  }));
+function checkUnread(
+  { session, unread, hasTypedDecisions }: DecisionInputs,
+  seen: ReadonlySet<string>,
+): ReviewItem[] {
+  const problem = `this table uses the decisions in ${session.files.decisions}. Move the row there.`;
+  const mayBeRight = hasTypedDecisions || !session.ledger.seenDecisions;
+  return listRows(unread).flatMap((row) =>
+    seen.has(hashRow(row)) ? [] : { row, problem, mayBeRight },
+  );
 }
 
 /** Asks about each row that wasn't applied, and records the rows that shouldn't be asked again. */
 export function auditDecisions(run: DecisionInputs): string[] {
   const { session, decisions, unread } = run;
   const { ledger, files, columns, overrides, before } = session;
-  const applied = new Set([...overrides.values()].flat());
-  const context = columns.map(({ name }) => name);
-  const unapplied = decisions.overrides
-    .filter((row) => !applied.has(row))
-    .flatMap((row) => checkUnapplied(row, run));
-  const reviewItems = [
-    ...[...unapplied, ...checkApplied(run)].map((one) => ({
-      ...one,
-      hash: hashRow(one.row, ...context),
-    })),
-    ...[...checkAssignments(run), ...checkUnread(run)].map((one) => ({
-      ...one,
-      hash: hashRow(one.row),
-    })),
-  ];
   // A run that switches files has already said that the old one no longer applies.
-  const isSwitch =
-    unread !== undefined && before.decisionsPath === relativeToTable(files, unread.file);
-  const retired = isSwitch ? checkUnread(run).map(({ row }) => row) : [];
-  const seen = new Set([...(ledger.seenDecisions ?? []), ...retired.map((row) => hashRow(row))]);
-  const open = reviewItems.filter(({ hash, mayBeRight }) => !mayBeRight || !seen.has(hash));
-  const hashes = [...decisions.lines.map((row) => hashRow(row)), ...open.map(({ hash }) => hash)];
-  ledger.seenDecisions = [...new Set([...seen, ...hashes])];
+  const isSwitch = unread && before.decisionsPath === relativeToTable(files, unread.file);
+  const retired = isSwitch ? listRows(unread).map((row) => hashRow(row)) : [];
+  const seen = new Set([...(ledger.seenDecisions ?? []), ...retired]);
+  const applied = new Set([...overrides.values()].flat());
+  const unapplied = decisions.overrides.filter((row) => !applied.has(row));
+  const addHashes = (items: readonly ReviewItem[], ...context: string[]) =>
+    items.map((item) => ({ ...item, hash: hashRow(item.row, ...context) }));
+  const open = [
+    ...addHashes(
+      [...unapplied.flatMap((row) => checkUnapplied(row, run)), ...checkApplied(run)],
+      ...columns.map(({ name }) => name),
+    ),
+    ...addHashes([...checkAssignments(run), ...checkUnread(run, seen)]),
+  ].filter(({ hash, mayBeRight }) => !mayBeRight || !seen.has(hash));
+  for (const row of decisions.lines) seen.add(hashRow(row));
+  for (const { hash, mayBeRight } of open) if (mayBeRight) seen.add(hash);
+  ledger.seenDecisions = [...seen];
   const isForgotten =
     !hasOwnDecisions(files) && ledger.decisionsPath !== relativeToTable(files, files.decisions);
   return [
     ...open.map(
       ({ row, problem, mayBeRight }) =>
-        `? ${row.location} wasn't applied: ${problem}${mayBeRight ? ' If the row is correct, rerun the command.' : ''}`,
+        `? ${row.location} wasn't applied: ${problem}` +
+        (mayBeRight ? ' To ignore the row, rerun the command.' : ''),
     ),
     ...(isForgotten
       ? [`? The table didn't record ${files.decisions}. Pass --decisions every time.`]

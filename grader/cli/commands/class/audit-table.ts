@@ -1,6 +1,7 @@
 /** Audits a table before and after grading, and words what it finds. */
 import {
   listChanges,
+  listDropped,
   listImportChanges,
   listLosses,
   noteBlockedScores,
@@ -109,6 +110,11 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
   const questions = [...askAboutColumns(run, audited), ...auditDecisions({ ...run, grades })];
   const lines = [
     ...describeHiddenColumns(run, audited),
+    ...listSection(
+      'No longer on the roster, but their grades for other labs are kept',
+      listDropped(session),
+      '',
+    ),
     ...(session.column === undefined
       ? []
       : describeImport(listImportChanges(cells, session), cells)),

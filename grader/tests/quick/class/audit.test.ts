@@ -75,7 +75,7 @@ function describeRun(key: string, more: Partial<ColumnInputs>): ColumnInputs {
     columns: [{ ...item, key, formerKey: item.columnKey }],
     otherColumns: [],
     pairs: new Map(),
-    before: { rosterKeys: [item.columnKey], assignments: [item] },
+    before: { rosterKeys: [item.columnKey], columnKeys: [], assignments: [item] },
     list: { roster: { header: ['Lab 1', 'Lab 1 journal'], rows: [], columns: {} } },
   };
   return { session, items: [{ ...item, column: 'Lab 1' }], ...more } as unknown as ColumnInputs;

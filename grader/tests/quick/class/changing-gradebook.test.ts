@@ -130,6 +130,26 @@ describe('a column keeps its identity', () => {
     expect((await run({ column: 'Lab 1' })).cells).toEqual(['7,,6', ',,']);
   });
 
+  test.each([
+    ['Canvas', 0, '7,5,6'],
+    ['Moodle', 1, ',5,'],
+  ] as const)('%s: a rename without a ledger exits with %i', async (platform, code, cells) => {
+    const { top, book, lab, run, edit } = await startTerm(platform);
+    edit('cy', '6');
+    fs.rmSync(`${top}/grades.ledger.json`);
+    lab.title = 'RPC';
+    const late = { download: 'late', column: book.typeTitle(lab) };
+    expect(await run(late)).toMatchObject({ code, cells: [cells, ',,'] });
+  });
+
+  test("a student who leaves with only another lab's grade is reported", async () => {
+    const { top, book, run } = await startTerm('spreadsheet');
+    await run({ download: 'late' });
+    writeFiles(top, { 'roster.csv': book.export().replace(/bo,.*\s+/, '') });
+    const { code, said } = await runClass(top, { ...LAB2, column: 'MapReduce' });
+    expect([code, said]).toEqual([0, expect.stringMatching(/No longer on the roster.*\n {2}bo/)]);
+  });
+
   test('an imported edit does not undo a later one', async () => {
     const { run, edit, importTable } = await startTerm('Canvas');
     edit('ada', '6');
@@ -258,7 +278,8 @@ describe('the decisions file', () => {
     expect([codes, await run()]).toMatchObject([[0, 0], { code: 0, cells: ['9,,', ',,'] }]);
     expect(fs.readFileSync(`${top}/term.csv`, 'utf8')).toMatch(/\n,Not on the roster\.,,,zed\r\n$/);
     decide(',ada,why,lab1,,+1');
-    expect(await run()).toMatchObject({ code: 1, said: expect.stringContaining('Move the row') });
+    const review = { code: 1, said: expect.stringContaining('Move the row') };
+    expect([await run(), await run()]).toMatchObject([review, review]);
   });
 
   test("a shared file's unknown column needs review only once", async () => {
