@@ -21,7 +21,7 @@ const shows = ({ key, text }: AuditedCell, grade: string | number | undefined): 
 const isEdit = (cell: AuditedCell): boolean => shows(cell, cell.record.manualEdits[cell.key]);
 
 const findOldEdit = ({ old, key, oldKey }: AuditedCell): string | undefined =>
-  old?.manualEdits[key] ?? old?.manualEdits[oldKey];
+  (old?.cells?.[key] && old.manualEdits[key]) ?? old?.manualEdits[oldKey];
 
 const isGradedNow = ({ key }: AuditedCell, { columns }: GradingSession): boolean =>
   columns.some((column) => column.key === key);

@@ -49,8 +49,8 @@ function askAboutDroppedSuite({ session, hasDefaultTests }: ColumnInputs): strin
     );
     const isSameWork = last?.target === target || !isTargetName(last?.target ?? '');
     return hasDefaultTests && last?.suite && isSameWork
-      ? `? ${showColumn(key)} was last graded with a suite, but this run used the built-in tests. ` +
-          'Rerun the command with --suites or --no-suites.'
+      ? `? ${showColumn(key)} was last graded with a suite, but this run used the built-in ` +
+          'tests. Rerun the command with --suites or --no-suites.'
       : [];
   });
 }
@@ -122,8 +122,9 @@ function askAboutUnknownColumns(run: ColumnInputs, table: AuditedTable): string[
   const hidden = run.items.length === 0 && isNew ? listHiddenKeys(run, table) : [];
   if (hidden.length === 0) return [];
   return [
-    `? This table has no ledger, and the export lacks its ${hidden.map(showColumn).join(', ')}. If ` +
-      'the assignment was renamed, regrade every download, and copy any manual grades from the backup.',
+    `? This table has no ledger, and the export lacks its ${hidden.map(showColumn).join(', ')}. ` +
+      'If the assignment was renamed, regrade every download, and copy any manual grades from ' +
+      'the backup.',
   ];
 }
 

@@ -53,7 +53,9 @@ function checkUnapplied(row: Override, { session, items }: DecisionInputs): Revi
   const { columns, otherColumns, files, list, column, ledger } = session;
   const names = columns.map(({ name }) => name).join(' or ');
   const flag = (reason: string, mayBeRight = !hasOwnDecisions(files)): ReviewItem[] => {
-    const problem = `${quote(row.rawLab)} ${reason}. To apply the row to this run, enter ${names} under "lab".`;
+    const problem =
+      `${quote(row.rawLab)} ${reason}. ` +
+      `To apply the row to this run, enter ${names} under "lab".`;
     return [{ row, problem, mayBeRight }];
   };
   const isOtherName = items.some(
@@ -128,7 +130,7 @@ function checkUnread(
   { session, unread, hasTypedDecisions }: DecisionInputs,
   seen: ReadonlySet<string>,
 ): ReviewItem[] {
-  const problem = `this table uses the decisions in ${session.files.decisions}. Move the row there.`;
+  const problem = `this table reads ${session.files.decisions}. Move the row there.`;
   const mayBeRight = hasTypedDecisions || !session.ledger.seenDecisions;
   return listRows(unread).flatMap((row) =>
     seen.has(hashRow(row)) ? [] : { row, problem, mayBeRight },

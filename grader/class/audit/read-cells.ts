@@ -1,5 +1,5 @@
 /**
- * Lines up each cell of a finished table with the export, the previous table and the computed score.
+ * Lines up each cell of a finished table with the export, the previous table and the score.
  * It parses the table's bytes, so that it sees what an import would see.
  */
 import iconv from 'iconv-lite';

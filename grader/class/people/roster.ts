@@ -76,7 +76,7 @@ export function parseRoster(sheet: Sheet, file: string): Roster {
   return { file, sheet, header, rows, places, columns: findColumns(header, students) };
 }
 
-/** Stops grade columns from identifying students. Text such as `EX` can make one look like names. */
+/** Stops grade columns from identifying students. Text such as `EX` can look like a name. */
 export function markGradeColumns(roster: Roster, graded: readonly number[]): Roster {
   const students = roster.rows.filter((row) => !isPointsPossible(row));
   return { ...roster, columns: findColumns(roster.header, students, graded) };

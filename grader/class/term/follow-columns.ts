@@ -46,10 +46,12 @@ function renameInRecord(record: StudentRecord, rename: (key: string) => string):
   const { person } = record;
   record.person = { ...person, ids: move(person.ids), others: move(person.others) };
   record.rosterRow = move(record.rosterRow);
-  record.savedRow = move(record.savedRow);
   // The exception is an edit that was made under the new header, which is the newer one.
-  const edits = Object.entries(record.manualEdits).filter(([key]) => rename(key) === key);
+  const edits = Object.entries(record.manualEdits).filter(
+    ([key]) => rename(key) === key && key in record.savedRow,
+  );
   record.manualEdits = { ...move(record.manualEdits), ...Object.fromEntries(edits) };
+  record.savedRow = move(record.savedRow);
   record.writtenScores = move(record.writtenScores);
   record.overwritten &&= move(record.overwritten);
   record.reportedConflicts &&= move(record.reportedConflicts);

@@ -16,7 +16,7 @@ export type OutdatedGrade = {
 function isOutdated(grade: SavedGrade, record: StudentRecord, { assignments }: Ledger): boolean {
   const { gradeItem, lab, columnKey, source, score, isFixed } = grade;
   const latest = assignments?.findLast((one) => one.lab === lab && one.columnKey === columnKey);
-  // A gradebook value that equals our score may well be our score, whoever seems to have entered it.
+  // A gradebook value that equals our score may be our own, even if it looks like a manual grade.
   const shown = findManualGrade(record, columnKey) ?? `${score}`;
   const isManual = columnKey in record.manualEdits || !isSameCell(shown, `${score}`);
   if (!latest || !source || isFixed || isManual) return false;

@@ -59,7 +59,8 @@ function describeBlocked(blocked: readonly AuditedCell[]): string[] {
       lines,
       '',
     ),
-    "  To keep those values, rerun the command. To replace numbers, grade the column's lab with --overwrite.",
+    "  To keep those values, rerun the command. To replace numbers, grade the column's lab " +
+      'with --overwrite.',
     ...(hasText
       ? ["  If a text is only the platform's status, clear those cells in the roster file."]
       : []),

@@ -229,6 +229,14 @@ const listReviewItems = (
   ],
 });
 
+const describeKnownTable = ({ files, ledger, journal, roster }: SavedTable): KnownTable => ({
+  folder: path.dirname(files.table),
+  items: listGradeItems(ledger, journal),
+  roster,
+  lastHeader: ledger?.layout.roster.map(showKey) ?? [],
+  pairs: locateColumns(ledger, roster),
+});
+
 /** Resolves the assignment of each column that the command asks for. @throws UsageError */
 export async function recallAssignments(
   words: readonly string[],
@@ -236,13 +244,8 @@ export async function recallAssignments(
   policy: LatePolicy,
   saved: SavedTable,
 ) {
-  const { files, ledger, journal, roster } = saved;
-  const items = listGradeItems(ledger, journal);
-  const [pairs, lastHeader] = [
-    locateColumns(ledger, roster),
-    ledger?.layout.roster.map(showKey) ?? [],
-  ];
-  const table = { folder: path.dirname(files.table), items, roster, lastHeader, pairs };
+  const { files, ledger } = saved;
+  const table = describeKnownTable(saved);
   const describe = (suite: CustomSuite | undefined, folder = '') =>
     suite && describeSuite(suite, relativeToTable(files, folder));
   const typedSuite = await loadTypedSuite(typed);
@@ -279,10 +282,10 @@ export async function recallAssignments(
     ...new Set(matches.flatMap((match) => describeSiblings(match, savedSuite, table))),
   ];
   const notices = { remarks, ...listReviewItems(matches, typed, table) };
-  const gradeColumns = [column, ...items.map((item) => locateItem(item, table))].flatMap(
-    (i) => i ?? [],
-  );
-  const found = { gradeColumns, items, targets, title, column, notices };
+  const gradeColumns = table.items
+    .flatMap((item) => locateItem(item, table) ?? [])
+    .concat(column ?? []);
+  const found = { gradeColumns, items: table.items, targets, title, column, notices };
   return { ...found, suite, settings, course, tests, version, savedSuite, savedFlags };
 }
 

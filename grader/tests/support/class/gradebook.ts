@@ -1,4 +1,4 @@
-/** A course platform's gradebook. The formats are reconstructed from the platforms' documentation. */
+/** A course platform's gradebook. The formats are reconstructed from public documentation. */
 import { formatCsv } from '../../../class/tables/csv.ts';
 
 export type Column = {
