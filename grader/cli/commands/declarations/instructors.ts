@@ -73,7 +73,7 @@ export const INSTRUCTOR_COMMANDS = {
     needs: 'sources',
     examples: [
       ['lab3 autograder.zip', 'an autograder for Lab 3'],
-      ['lab3a+lab3b autograder.zip', 'an autograder for Parts A and B only'],
+      ['lab3a+lab3b autograder.zip', 'only Parts A and B'],
     ],
     flags: {
       salt,

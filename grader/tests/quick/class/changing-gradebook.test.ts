@@ -150,6 +150,18 @@ describe('a column keeps its identity', () => {
     expect([code, said]).toEqual([0, expect.stringMatching(/No longer on the roster.*\n {2}bo/)]);
   });
 
+  test('an edit that an old ledger left under an earlier header stays unused', async () => {
+    const { top, lab, run, edit } = await startTerm('Canvas');
+    edit('cy', '8');
+    await run();
+    const ledger = fs.readFileSync(`${top}/grades.ledger.json`, 'utf8');
+    const stale = ledger.replace('"byHand":{"', '$&1 RPC (8801)":"6","');
+    expect(stale).not.toBe(ledger);
+    writeFiles(top, { 'grades.ledger.json': stale });
+    lab.title = 'RPC';
+    expect(await run()).toMatchObject({ code: 0, cells: ['7,,8', ',,'] });
+  });
+
   test('an imported edit does not undo a later one', async () => {
     const { run, edit, importTable } = await startTerm('Canvas');
     edit('ada', '6');
