@@ -257,6 +257,4 @@ test.each([false, true])(
     );
     await fc.assert(check, { seed: 47 + Number(hasColumn), numRuns: 4, endOnFailure: true });
   },
-  // The test runs the command about 60 times, which is slow on a busy machine.
-  600_000,
 );
