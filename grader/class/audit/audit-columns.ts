@@ -1,9 +1,9 @@
 /** Checks that each assignment is still in its own column, and has its own tests. */
 import { quote } from '../submission/items.ts';
-import { showKey } from '../tables/cells.ts';
+import { listKeys, showKey } from '../tables/cells.ts';
 import { findTitle, isSameName } from '../tables/gradebook-column.ts';
-import { pairColumns } from '../tables/pair-columns.ts';
-import { isSameGrade } from '../tables/statuses.ts';
+import { hasColumnId, pairColumns } from '../tables/pair-columns.ts';
+import { isPlaceholder, isSameGrade } from '../tables/statuses.ts';
 import { isTargetName, type GradeItem } from '../term/grade-items.ts';
 import type { GradingSession } from '../term/open-session.ts';
 import type { AuditedCell, AuditedTable } from './read-cells.ts';
@@ -19,24 +19,94 @@ export type ColumnInputs = {
 
 const showColumn = (key: string): string => quote(showKey(key));
 
-/** Lists the assignments that left their gradebook column, although no flag asked for that. */
-export function listStrayMoves({ session, items, typedColumn }: ColumnInputs): string[] {
-  const located = pairColumns(
-    session.before.rosterKeys,
-    items.filter(({ column }) => column !== undefined).map(({ columnKey }) => columnKey),
-    session.list.roster,
+export const describeLostColumn = (item: GradeItem, file: string): string =>
+  `The grades for ${item.name} are in the column ` +
+  `${quote(showKey(item.columnKey) || (item.column ?? ''))}, which can't be found in ${file}. ` +
+  'Export that column too. If it was renamed or replaced, pass its new title with --column' +
+  (item.suite ? ', along with --suites.' : '.');
+
+const listWritten = ({ old, oldKey }: AuditedCell): number[] => old?.writtenScores[oldKey] ?? [];
+
+/** Lists the cells of a column in which an earlier run wrote a score other than zero. */
+const listScored = (cells: readonly AuditedCell[], key: string): AuditedCell[] =>
+  cells.filter((cell) => cell.key === key && listWritten(cell).some((score) => score > 0));
+
+/** Allows for a few manual grades, but not for two assignments that many students aced. */
+const MIN_AGREEMENT = 0.9;
+
+/** Whether the column `key` has the scores that were written to `own`, by default in the export. */
+function holdsScores(
+  own: readonly AuditedCell[],
+  key: string,
+  read = (cell: AuditedCell): string | undefined => cell.record.rosterRow[key],
+): boolean {
+  const filled = own.filter((cell) => !isPlaceholder(read(cell) ?? ''));
+  const { length } = filled.filter((cell) =>
+    listWritten(cell).some((score) => isSameGrade(key, read(cell), `${score}`)),
   );
-  return session.columns.flatMap(({ name, key }) => {
-    const { column, columnKey = '' } = items.find((item) => item.name === name) ?? {};
-    if (column === undefined || columnKey === '' || located.get(columnKey) === key) return [];
+  return length > own.length / 2 && length >= MIN_AGREEMENT * filled.length;
+}
+
+/** Lists the assignments that left their gradebook column, although no flag asked for that. */
+export function listStrayMoves(
+  { session, items, typedColumn }: ColumnInputs,
+  cells: readonly AuditedCell[] = [],
+): string[] {
+  const { before, list, columns } = session;
+  const { roster } = list;
+  if (!roster) return [];
+  return columns.flatMap(({ name, key }) => {
+    const item = items.find((one) => one.name === name);
+    if (item?.column === undefined || item.columnKey === '') return [];
+    const { column, columnKey } = item;
+    const lastKeys = before.rosterKeys.includes(columnKey) ? before.rosterKeys : [];
+    const located = pairColumns(lastKeys, [columnKey], roster).get(columnKey);
+    // An added column can't be mistaken for one of the gradebook's.
+    if (located === key || !listKeys(roster.header).includes(key)) return [];
     const isAskedFor =
       typedColumn !== undefined &&
       (!isSameName(typedColumn, column) ||
         isSameName(typedColumn, showKey(key)) ||
-        (!located.has(columnKey) && isSameName(typedColumn, findTitle(showKey(key)))));
-    return isAskedFor
+        (!located && isSameName(typedColumn, findTitle(showKey(key)))));
+    if (isAskedFor) return [];
+    if (located) return `${name} would move from ${showColumn(columnKey)} to ${showColumn(key)}.`;
+    return holdsScores(listScored(cells, key), key) ? [] : describeLostColumn(item, roster.file);
+  });
+}
+
+/** Whether `--column` moves this run's grades, or names their column beyond doubt. */
+export const isColumnConfirmed = ({ session, typedColumn = '' }: ColumnInputs): boolean =>
+  session.columns.some(
+    ({ key, formerKey = key }) =>
+      typedColumn !== '' && (formerKey !== key || isSameName(typedColumn, showKey(key))),
+  );
+
+/**
+ * Lists the columns without an ID whose scores have just turned up under a different title. The
+ * titles were probably swapped, or the column was renamed and a different one took its title.
+ */
+export function listTakenTitles(run: ColumnInputs, cells: readonly AuditedCell[]): string[] {
+  const { columns, otherColumns, list, layout, pairs, column } = run.session;
+  const { roster } = list;
+  if (!roster || column === undefined) return [];
+  const oldKeys = new Map([...pairs].map(([old, key]) => [key, old]));
+  return [...columns, ...otherColumns].flatMap(({ name, key }) => {
+    if (hasColumnId(key, roster) || (key === layout.roster[column] && isColumnConfirmed(run)))
+      return [];
+    const own = listScored(cells, key);
+    if (holdsScores(own, key)) return [];
+    const heir = layout.roster.find((other) => {
+      const oldKey = oldKeys.get(other) ?? other;
+      return (
+        holdsScores(own, other) &&
+        !holdsScores(own, other, ({ old }) => old?.rosterRow[oldKey]) &&
+        !holdsScores(own, other, ({ old }) => old?.writtenScores[oldKey]?.at(-1)?.toString())
+      );
+    });
+    return heir === undefined
       ? []
-      : `${name} would move from ${showColumn(columnKey)} to ${showColumn(key)}.`;
+      : `The scores that ${name} had in ${showColumn(key)} are now in ${showColumn(heir)}. ` +
+          'Grade it again, and pass the full header of the right column with --column.';
   });
 }
 
@@ -67,12 +137,9 @@ function askAboutTakenTitle({ session }: ColumnInputs, { keys, cells }: AuditedT
       session.layout.roster.includes(key) &&
       !session.before.columnKeys.includes(key),
   );
-  const listWritten = ({ old, oldKey }: AuditedCell): number[] => old?.writtenScores[oldKey] ?? [];
   const filled = new Set([...session.columns, ...session.otherColumns].map(({ key }) => key));
   return [...filled].flatMap((key) => {
-    const own = cells.filter(
-      (cell) => cell.key === key && listWritten(cell).some((score) => score > 0),
-    );
+    const own = listScored(cells, key);
     const countScores = (other: string): number =>
       own.filter((cell) =>
         listWritten(cell).some((score) =>
@@ -132,6 +199,7 @@ export const askAboutColumns = (run: ColumnInputs, table: AuditedTable): string[
   ...askAboutDroppedSuite(run),
   ...askAboutTakenName(run),
   ...askAboutTakenTitle(run, table),
+  ...listTakenTitles(run, table.cells).map((line) => `? ${line}`),
   ...askAboutUnknownColumns(run, table),
 ];
 

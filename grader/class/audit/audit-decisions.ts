@@ -2,7 +2,7 @@
 import { LABS } from '../../labs/index.ts';
 import type { Decision } from '../people/decision.ts';
 import { findNamedStudents, type Decisions } from '../people/decisions.ts';
-import { simplifyColumn, type Override } from '../people/overrides.ts';
+import { OWN_NOTE, simplifyColumn, type Override } from '../people/overrides.ts';
 import { quote } from '../submission/items.ts';
 import { hasOwnDecisions } from '../tables/class-files.ts';
 import { matchGradebookColumns } from '../tables/gradebook-column.ts';
@@ -106,12 +106,18 @@ function checkApplied({ session, grades }: DecisionInputs): ReviewItem[] {
 
 /** Finds the rows that assign or exclude a submission that no download has ever contained. */
 function checkAssignments({ session, decisions }: DecisionInputs): ReviewItem[] {
-  // A shared file has rows for other tables, and older ledgers don't say which rows were applied.
-  if (!hasOwnDecisions(session.files) || !session.ledger.seenDecisions) return [];
+  const { files, ledger, before } = session;
+  // Older ledgers don't say which rows were applied.
+  if (!ledger.seenDecisions) return [];
+  // A shared file has rows for other tables: those that it came with, and those that a run added.
+  const isOtherTables = ({ note }: Decision): boolean =>
+    !hasOwnDecisions(files) &&
+    (before.decisionsPath !== ledger.decisionsPath || OWN_NOTE.test(note));
   const { people } = session.list;
   return (
     decisions
       .listUnused()
+      .filter((row) => !isOtherTables(row))
       // A row can name a student who hasn't submitted yet.
       .filter(({ submission }) => !(people && findNamedStudents(people, submission)))
       .map((row) => ({
@@ -158,6 +164,8 @@ export function auditDecisions(run: DecisionInputs): string[] {
   ].filter(({ hash, mayBeRight }) => !mayBeRight || !seen.has(hash));
   for (const row of decisions.lines) seen.add(hashRow(row));
   for (const { hash, mayBeRight } of open) if (mayBeRight) seen.add(hash);
+  const ignored = decisions.ignoredColumns.filter((name) => !seen.has(digestOf(name)));
+  for (const name of ignored) seen.add(digestOf(name));
   ledger.seenDecisions = [...seen];
   const isForgotten =
     !hasOwnDecisions(files) && ledger.decisionsPath !== relativeToTable(files, files.decisions);
@@ -166,6 +174,11 @@ export function auditDecisions(run: DecisionInputs): string[] {
       ({ row, problem, mayBeRight }) =>
         `? ${row.location} wasn't applied: ${problem}` +
         (mayBeRight ? ' To ignore the row, rerun the command.' : ''),
+    ),
+    ...ignored.map(
+      (name) =>
+        `? The values under ${quote(name)} in ${files.decisions} weren't applied. Correct the ` +
+        'header, or rerun the command to ignore the column.',
     ),
     ...(isForgotten
       ? [`? The table didn't record ${files.decisions}. Pass --decisions every time.`]

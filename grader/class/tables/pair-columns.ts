@@ -20,6 +20,9 @@ function identify(key: string, isCanvas: boolean): string {
   return /\(\d+\)$|\[[^:]*\]$/.test(header) ? header.toLowerCase() : findTitle(header);
 }
 
+export const hasColumnId = (key: string, roster: Roster): boolean =>
+  identify(key, isCanvasExport(roster)).startsWith('ID ');
+
 /**
  * Finds earlier columns in a new export. Omits a column that is missing or can't be told apart from
  * a different one.

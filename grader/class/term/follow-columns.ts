@@ -26,7 +26,11 @@ export function locateColumns(ledger: Ledger | undefined, roster: Roster | undef
   const hidden = ledger.students
     .flatMap(({ manualEdits, writtenScores }) => Object.keys({ ...manualEdits, ...writtenScores }))
     .filter((key) => !ledger.columnKeys.includes(key));
-  const pairs = pairColumns(ledger.layout.roster, [...filled, ...hidden], roster);
+  const pairs = new Map(pairColumns(ledger.layout.roster, [...filled, ...hidden], roster));
+  // Before 1.6.0, a run for one lab saved a changed header, but left other labs under the old one.
+  const older = filled.filter((key) => !ledger.layout.roster.includes(key));
+  for (const [old, key] of pairColumns([], older, roster))
+    if (!filled.some((one) => pairs.get(one) === key)) pairs.set(old, key);
   const headers = listKeys(roster.header).map(showKey);
   const twice = filled.map(showKey).find((one) => headers.indexOf(one) < headers.lastIndexOf(one));
   if (twice === undefined) return pairs;

@@ -1,5 +1,6 @@
 /** Attaches the ledger's state and each grade item's names to the columns of the current export. */
 import type { Roster } from '../people/roster.ts';
+import { quote } from '../submission/items.ts';
 import { showKey, type Layout } from '../tables/cells.ts';
 import { findTitle } from '../tables/gradebook-column.ts';
 import type { ColumnPairs } from '../tables/pair-columns.ts';
@@ -75,12 +76,34 @@ function listOtherColumns(setup: Setup, pairs: ColumnPairs): TableColumn[] {
   });
 }
 
+/** Returns the grades that a run without `--column` showed in added columns to the gradebook. */
+function restoreGrades({ ledger, layout, roster }: Setup, others: readonly TableColumn[]): void {
+  const grades = ledger.students.flatMap((record) => record.grades);
+  const isAway = ({ name, key }: TableColumn): boolean =>
+    layout.roster.includes(key) &&
+    grades.some(({ gradeItem, columnKey }) => gradeItem === name && ![key, ''].includes(columnKey));
+  moveGrades(ledger.students, others.filter(isAway), layout, roster);
+}
+
+/** Warns about each item that has a gradebook column, for a run that doesn't fill it. */
+const describeUnfilled = ({ items }: Setup, columns: readonly TableColumn[]): string[] =>
+  columns.flatMap(({ name, formerKey }) => {
+    const item = items.find((one) => one.name === name);
+    return item?.column === undefined
+      ? []
+      : `This run leaves ${quote(showKey(formerKey ?? '') || item.column)} unchanged. To update ` +
+          `that column, grade ${item.target} by itself, with --roster.`;
+  });
+
 /** @throws UsageError */
 export function placeColumns(setup: Setup): PlacedColumns {
-  const { ledger, layout, roster } = setup;
-  const pairs = pairWithTyped(setup);
+  const { ledger, layout, roster, title } = setup;
+  const pairs = title === undefined ? locateColumns(ledger, roster) : pairWithTyped(setup);
   const renames = followColumns(ledger, pairs);
   const columns = setup.columns.map((column) => nameColumn(column, setup, pairs));
-  const notes = [...renames, ...moveGrades(ledger.students, columns, layout, roster)];
-  return { pairs, columns, otherColumns: listOtherColumns(setup, pairs), notes };
+  const otherColumns = listOtherColumns(setup, pairs);
+  if (title !== undefined) restoreGrades(setup, otherColumns);
+  const moves = moveGrades(ledger.students, columns, layout, roster);
+  const notes = [...renames, ...(title === undefined ? describeUnfilled(setup, columns) : moves)];
+  return { pairs, columns, otherColumns, notes };
 }

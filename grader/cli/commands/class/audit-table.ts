@@ -10,7 +10,9 @@ import {
 import {
   askAboutColumns,
   describeHiddenColumns,
+  isColumnConfirmed,
   listStrayMoves,
+  listTakenTitles,
   type ColumnInputs,
 } from '../../../class/audit/audit-columns.ts';
 import { auditDecisions, type DecisionInputs } from '../../../class/audit/audit-decisions.ts';
@@ -38,7 +40,12 @@ export type Audit = {
 /** Call before writing any file. @throws UsageError if the table would lose a grade */
 export function assertNothingLost(run: AuditedRun, table: TableWriter): void {
   const { cells } = readAuditedTable(run.session, table.preview());
-  const losses = [...listStrayMoves(run), ...listLosses(cells, { ...run, wasEdited: false })];
+  const losses = [
+    ...listStrayMoves(run, cells),
+    // If several columns were renamed, the run that corrects one must not wait for the others.
+    ...(isColumnConfirmed(run) ? [] : listTakenTitles(run, cells)),
+    ...listLosses(cells, { ...run, wasEdited: false }),
+  ];
   if (losses.length === 0) return;
   const title = 'Nothing was written, because the new table could lose grades';
   const advice =

@@ -1,38 +1,43 @@
 /** Chooses the gradebook column that a run fills, without ever guessing a remembered one. */
+import { describeLostColumn } from '../../../class/audit/audit-columns.ts';
+import type { Roster } from '../../../class/people/roster.ts';
 import { quote } from '../../../class/submission/items.ts';
-import { showKey } from '../../../class/tables/cells.ts';
+import { listKeys, showKey } from '../../../class/tables/cells.ts';
 import {
   findGradebookColumn,
   findNamedColumns,
   isSameName,
   matchGradebookColumns,
 } from '../../../class/tables/gradebook-column.ts';
+import { hasColumnId } from '../../../class/tables/pair-columns.ts';
 import { isOverlapping, type GradeItem } from '../../../class/term/grade-items.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import { locateItem, type ItemQuery, type KnownTable } from './find-grade-item.ts';
 
-const describeColumn = ({ name, column = '', columnKey }: GradeItem): string =>
-  `The grades for ${name} are in the column ${quote(showKey(columnKey) || column)}`;
-
-/** Returns the index of the column that an earlier run filled. @throws UsageError */
-export function requireColumn(item: GradeItem, table: KnownTable): number {
-  const index = locateItem(item, table);
-  if (index !== undefined) return index;
-  if (!table.roster)
-    throw new UsageError(`${describeColumn(item)}. Pass the gradebook's export with --roster.`);
-  throw new UsageError(
-    `${describeColumn(item)}, which can't be found in ${table.roster.file}. Export that column ` +
-      'too. If it was renamed or replaced, pass its new title with --column' +
-      (item.suite ? ', along with --suites.' : '.'),
-  );
+/**
+ * Pairs a missing column that has no ID with the one new column that begins with its title. The
+ * audit stops the run unless that column has the missing one's scores.
+ */
+export function addLongerTitles(table: KnownTable, typed: string | undefined): KnownTable {
+  const { roster, items } = table;
+  if (!roster) return table;
+  const pairs = new Map(table.pairs);
+  for (const { column, columnKey } of items) {
+    if (column === undefined || !isSameName(typed ?? column, column)) continue;
+    if (columnKey === '' || pairs.has(columnKey) || hasColumnId(columnKey, roster)) continue;
+    const [index = -1, other] = matchGradebookColumns(roster.header, column);
+    const key = listKeys(roster.header)[index];
+    if (key && other === undefined && ![...table.pairs.values()].includes(key))
+      pairs.set(columnKey, key);
+  }
+  return { ...table, pairs };
 }
 
-/** @throws UsageError if a run without a gradebook column would take the item out of its column */
-export function assertHasNoColumn(item: GradeItem | undefined): void {
-  if (item?.column === undefined) return;
-  throw new UsageError(
-    `${describeColumn(item)}, so grade it separately: npm run class -- SUBMISSIONS/ ${item.target}`,
-  );
+/** Returns the index of the column that an earlier run filled. @throws UsageError */
+export function requireColumn(item: GradeItem, roster: Roster, table: KnownTable): number {
+  const index = locateItem(item, table);
+  if (index !== undefined) return index;
+  throw new UsageError(describeLostColumn(item, roster.file));
 }
 
 /** Whether `typed` selected the item's column before, or would have. */
@@ -62,7 +67,8 @@ export function findTypedColumn(
   );
   if (!item) return findGradebookColumn(roster, typed);
   const [named, own] = [findNamedColumns(roster.header, typed), locateItem(item, table)];
-  if (named.length === 0 || named.some((index) => index === own)) return requireColumn(item, table);
+  if (named.length === 0 || named.some((index) => index === own))
+    return requireColumn(item, roster, table);
   const isFullHeader = roster.header.some((name) => isSameName(name, typed));
   if (own === undefined || isFullHeader) return findGradebookColumn(roster, typed);
   const [now, other] = [own, named[0]].map((index = -1) => quote(roster.header[index] ?? ''));

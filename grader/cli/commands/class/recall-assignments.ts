@@ -34,7 +34,7 @@ import { loadTypedSuite, readHandoutDefaults, resolveAssignment } from '../../ar
 import { assertScenarioExists } from '../../args/targets.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
 import type { Flags } from '../declarations/index.ts';
-import { assertHasNoColumn, findTypedColumn, requireColumn } from './choose-column.ts';
+import { addLongerTitles, findTypedColumn, requireColumn } from './choose-column.ts';
 import {
   findGradeItem,
   findPredecessor,
@@ -122,12 +122,12 @@ function matchItems(
       { lab: target.lab.id, target: nameTarget(target, only) },
       table,
     );
-  } else if (new Set(targets.map(({ lab }) => lab.id)).size === 1) {
+  } else if (table.roster && new Set(targets.map(({ lab }) => lab.id)).size === 1) {
     // A gradebook column holds the total of all requested parts, so look them up as one target.
     const whole = readTargets(words, { ...flags, column: '' }, typed.suite?.lab);
     const item = whole[0] && match(whole[0]).item;
     if (item?.column !== undefined)
-      [targets, title, column] = [whole, item.column, requireColumn(item, table)];
+      [targets, title, column] = [whole, item.column, requireColumn(item, table.roster, table)];
   }
   // A suite can leave parts out. It's an error only if that leaves nothing to grade.
   const tested = targets.filter(
@@ -138,7 +138,6 @@ function matchItems(
     .filter((target) => !graded.includes(target))
     .map((target) => `The suite has no scenarios for ${nameTarget(target)}, so it was skipped.`);
   const matches = graded.map((target) => match(target, column));
-  if (column === undefined) for (const { item } of matches) assertHasNoColumn(item);
   return { title, column, skipped, matches };
 }
 
@@ -245,7 +244,7 @@ export async function recallAssignments(
   saved: SavedTable,
 ) {
   const { files, ledger } = saved;
-  const table = describeKnownTable(saved);
+  const table = addLongerTitles(describeKnownTable(saved), typed.column);
   const describe = (suite: CustomSuite | undefined, folder = '') =>
     suite && describeSuite(suite, relativeToTable(files, folder));
   const typedSuite = await loadTypedSuite(typed);

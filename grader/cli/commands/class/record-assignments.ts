@@ -29,14 +29,20 @@ export function recordAssignments(
     const assumedVersion = old?.assumedVersion ?? (isChanged ? '' : version);
     const legacySalt = settings.seedKey ?? (old ? old.legacySalt : item?.flags?.['salt']);
     const target = nameTarget(asked, settings.only);
-    const { lab, key: columnKey } = column;
+    const { lab, key, formerKey = '' } = column;
+    // A run that fills no gradebook column doesn't make the item forget its own.
+    const title = savedFlags['column'] ?? item?.column;
+    const columnKey = title === savedFlags['column'] ? key : formerKey;
     ledger.assignments = [
       ...(ledger.assignments ?? []).filter((one) => one !== old),
       { name, lab, target, columnKey, suite, version, assumedVersion, legacySalt, aliases },
     ];
     // Keep the previous late policy if this run omits it, so that later runs can still warn.
     const { due, late } = item?.flags ?? {};
-    const title = savedFlags['column'] && { column: savedFlags['column'] };
-    (ledger.flags ??= {})[name] = { ...(due && late && { due, late }), ...flags, ...title };
+    (ledger.flags ??= {})[name] = {
+      ...(due && late && { due, late }),
+      ...flags,
+      ...(title && { column: title }),
+    };
   }
 }

@@ -90,8 +90,6 @@ describe('a column keeps its identity', () => {
 
   test('a column that cannot be identified stops the run', async () => {
     const { book, lab, run } = await startTerm('Moodle');
-    await expect(run({ roster: undefined })).rejects.toThrow('with --roster');
-    await expect(run({ labs: ['lab1', 'lab2'] })).rejects.toThrow('grade it separately');
     book.add('Lab 1');
     await expect(run(LAB2)).rejects.toThrow('several columns named');
     book.columns.pop();
@@ -99,16 +97,87 @@ describe('a column keeps its identity', () => {
     await expect(run({ column: 'Assignment: Lab 1' })).rejects.toThrow("can't be found");
   });
 
-  test('a title that passes to a new column needs review', async () => {
+  test.each<ClassRun>([{ roster: undefined }, { labs: ['lab1', 'lab2'] }])(
+    'grades return to their column after a run with %j',
+    async (flags) => {
+      const { book, lab, run, edit, importTable } = await startTerm('Canvas');
+      importTable();
+      edit('cy', '6');
+      expect(await run({ download: 'late', ...flags })).toMatchObject({
+        code: 0,
+        said: expect.stringContaining('This run leaves "Lab 1 (8801)" unchanged'),
+      });
+      lab.title = 'RPC';
+      const filled = { code: 0, cells: ['7,5,6', '9,,'] };
+      expect(await run({ ...LAB2, column: 'MapReduce' })).toMatchObject(filled);
+      await run(flags);
+      book.add('Lab 1 journal');
+      expect(await run()).toMatchObject({ code: 0, cells: [...filled.cells, ',,'] });
+    },
+  );
+
+  test.each([{}, { column: 'Lab 1' }])(
+    'a longer title is recognized by its scores, with %j',
+    async (flags) => {
+      const { lab, run, importTable } = await startTerm('Brightspace');
+      lab.title = 'Lab 1: RPC';
+      await expect(run(flags)).rejects.toThrow("can't be found");
+      importTable();
+      const filled = { code: 0, cells: ['7,5,', ',,'] };
+      expect(await run({ download: 'late', ...flags })).toMatchObject(filled);
+      expect(await run(flags)).toMatchObject(filled);
+    },
+  );
+
+  test('a title that passes to a new column stops every run', async () => {
     const { book, lab, run, importTable } = await startTerm('Brightspace');
     importTable();
     lab.title = 'RPC';
     book.add('Lab 1');
-    expect(await run()).toMatchObject({
-      code: 1,
-      said: expect.stringContaining('new column "RPC'),
-    });
+    for (const flags of [{ ...LAB2, column: 'MapReduce' }, { column: 'Lab 1' }, {}])
+      await expect(run(flags)).rejects.toThrow('are now in "RPC');
     expect(await run({ column: 'RPC' })).toMatchObject({ code: 0, cells: ['7,,', ',,', ',,'] });
+    expect(await run()).toMatchObject({ code: 0, cells: ['7,,', ',,', ',,'] });
+  });
+
+  test.each([false, true])('swapped titles stop the run (both graded: %s)', async (isGraded) => {
+    const { book, lab, second, run, importTable } = await startTerm('Moodle');
+    if (isGraded) await run({ ...LAB2, column: book.typeTitle(second) });
+    importTable();
+    [lab.title, second.title] = [second.title, lab.title];
+    await expect(run({ download: 'late' })).rejects.toThrow('are now in "Assignment: MapReduce');
+    expect((await run({ download: 'late', column: book.typeTitle(lab) })).code).toBe(0);
+    expect(await run({ ...LAB2, column: book.typeTitle(second) })).toMatchObject({
+      code: 0,
+      cells: ['7,5,', '9,,'],
+    });
+  });
+
+  test('the full header confirms a column whose scores also appear elsewhere', async () => {
+    const { book, lab, second, run } = await startTerm('Moodle');
+    second.cells['ada'] = '7';
+    await expect(run()).rejects.toThrow('full header');
+    const filled = { code: 0, cells: ['7,,', '7,,'] };
+    expect(await run({ column: book.format.nameColumn(lab) })).toMatchObject(filled);
+    expect(await run()).toMatchObject(filled);
+  });
+
+  test('equal scores in a different column mean nothing where columns have IDs', async () => {
+    const { second, run } = await startTerm('Canvas');
+    second.cells['ada'] = '7';
+    expect((await run()).code).toBe(0);
+  });
+
+  test('a column that an old ledger left under an earlier header is found', async () => {
+    const { top, lab, run, importTable } = await startTerm('Blackboard');
+    importTable();
+    lab.maximum = 200;
+    // Version 1.5.0 saved the new header when it graded a different lab, but moved no grades.
+    const ledger = fs.readFileSync(`${top}/grades.ledger.json`, 'utf8');
+    const stale = ledger.replaceAll(/("roster": ?\[[^\]]*Pts: )100/g, '$1200');
+    expect(stale).not.toBe(ledger);
+    writeFiles(top, { 'grades.ledger.json': stale, 'in/ada.zip': work(8) });
+    expect(await run()).toMatchObject({ code: 0, cells: ['8,,', ',,'] });
   });
 
   test('a narrower export, or none, forgets nothing about the other labs', async () => {
@@ -301,6 +370,26 @@ describe('the decisions file', () => {
     expect([(await run({ decisions: `${top}/term.csv` })).code, (await run()).code]).toEqual([
       1, 0,
     ]);
+  });
+
+  test('a number or date under an unknown header needs review once', async () => {
+    const { top, run } = await startTerm('Canvas');
+    const codes = [];
+    for (const cell of ['Kim', '2026-03-09', '2026-03-09']) {
+      writeFiles(top, { 'grades.decisions.csv': `submission,students,until\nada,ada,${cell}` });
+      codes.push((await run()).code);
+    }
+    expect(codes).toEqual([0, 1, 0]);
+  });
+
+  test("a shared file's new row needs review once, unless a run added it", async () => {
+    const { top, run } = await startTerm('Canvas');
+    const codes = [];
+    for (const row of ['zed,cy,Not on the roster.', 'adda,-', 'adda,-']) {
+      writeFiles(top, { 'term.csv': `${HEADER}\n${row}` });
+      codes.push((await run({ decisions: `${top}/term.csv` })).code);
+    }
+    expect(codes).toEqual([0, 1, 0]);
   });
 
   test('a submission time that the platform contradicts needs review', async () => {
