@@ -62,7 +62,8 @@ export function rowLines(
 ): string[] {
   const { verdict, id, failure } = row;
   const pointsWidth = Math.max(4, ...listed.map((one) => formatPoints(one).length));
-  const head = `  ${VERDICT_MARKS[verdict]} ${formatPoints(row).padStart(pointsWidth)}  ${id.padEnd(22)} `;
+  const points = formatPoints(row).padStart(pointsWidth);
+  const head = `  ${VERDICT_MARKS[verdict]} ${points}  ${id.padEnd(22)} `;
   const where = describeSeeds(row);
   const rule = failure?.violation?.rule ?? describeVerdict(row);
   const reference = failure?.dependencies && formatReferenceRun(failure.dependencies);

@@ -16,6 +16,10 @@ export async function checkMutants(tree: FileTree, fix: boolean): Promise<Proble
   const written = tree.files.includes(SUMMARY_FILE) ? tree.read(SUMMARY_FILE) : '';
   if (written.replaceAll('\r\n', '\n') === summary) return problems;
   if (fix) tree.write(SUMMARY_FILE, summary);
-  else problems.push({ file: SUMMARY_FILE, text: 'is out of date. Type: npm run check -- --fix' });
+  else
+    problems.push({
+      file: SUMMARY_FILE,
+      text: 'is out of date. Type: npm run check mutants -- --fix',
+    });
   return problems;
 }

@@ -22,10 +22,9 @@ export const MAINTAINER_COMMANDS = {
     examples: [
       ['', 'the quick tests: rules, harness and formats'],
       ['lab3', 'the tests that a change to this lab can break'],
-      ['-- --update', 'regenerate the generated files'],
-      ['lab3 -- --update', 'only those that this lab affects'],
-      ['programs', 'grade solutions, mutants, starting points and cheats'],
-      ['commands', 'end-to-end tests of commands, browsers and databases'],
+      ['-- --update', 'regenerate files, for all labs or a named one'],
+      ['programs', 'solutions, mutants, starting points and cheats'],
+      ['commands', 'whole commands, browsers and databases'],
       ['all', 'every test, as CI does'],
       ['windows', 'the student workflow and quick tests, under Wine'],
       ['shrink', 'files whose path contains this word'],
@@ -51,7 +50,7 @@ export const MAINTAINER_COMMANDS = {
     needs: 'clone',
     examples: [
       ['lab1', 'the hand-written mutants'],
-      ['lab1 -- --mutant no-retry', 'only those with this word in their name'],
+      ['lab1 -- --mutant a4', 'only those with a4 in their name'],
       ['lab1 -- --mechanical', 'automatically generated mutants'],
       ['lab1 -- --waits', 'mutants with delays inserted'],
     ],

@@ -25,6 +25,7 @@ import { playGame, type Position } from '../../../site/game/run/play-game.ts';
 import * as systems from '../../../site/game/run/systems.ts';
 import { parsePage } from '../../../site/markdown.ts';
 import { readRecordedGames } from '../../support/releases/recording.ts';
+import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 
 const starts: Record<string, unknown[]> = {};
 for (const level of LEVELS)
@@ -117,7 +118,7 @@ test.each(['late-copy', 'real-raft', 'broken-promise', 'back-in-time'])(
     }
     expect(kinds.size).toBeGreaterThanOrEqual(9);
   },
-  Math.max(60_000, GAMES * 2000),
+  Math.max(TEST_TIMEOUT, GAMES * 2000),
 );
 
 /** Lists the enabled buttons, and the game state that results from pressing each one. */
@@ -160,7 +161,7 @@ test.each(LEVELS)(
       }
     }
   },
-  Math.max(60_000, GAMES * 2000),
+  Math.max(TEST_TIMEOUT, GAMES * 2000),
 );
 
 describe('in a game', () => {

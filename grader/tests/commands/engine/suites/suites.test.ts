@@ -10,7 +10,7 @@ import { BundleError } from '../../../../engine/loader/bundle-submission.ts';
 import { mutantFolder } from '../../../../engine/paths.ts';
 import { readSubmission } from '../../../../engine/programs/submission.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
-import { TESTED_LABS, testWith } from '../../../support/tested-labs.ts';
+import { TESTED_LABS, IS_FULL_RUN } from '../../../support/tested-labs.ts';
 import { runCommand } from '../../../../cli/main.ts';
 import { createTestFolder, writeFiles } from '../../../support/temp-folder.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
@@ -86,17 +86,17 @@ async function checkScenario(from: string | RegExp, to: string) {
 }
 
 describe('a scenario error is reported with its location, and the others still run', () => {
-  testWith()('a syntax error', async () => {
+  test.runIf(IS_FULL_RUN)('a syntax error', async () => {
     const { problem, place } = await checkScenario('steps: [', 'steps: = [');
     expect(problem).toBe(`${place}: Unexpected "=".`);
   });
 
-  testWith()('a missing or invalid field', async () => {
+  test.runIf(IS_FULL_RUN)('a missing or invalid field', async () => {
     const { problem, place } = await checkScenario(/points: \d+/, "points: 'one'");
     expect(problem).toMatch(new RegExp(`^${place}: points: .*number`));
   });
 
-  testWith()('a story that throws', async () => {
+  test.runIf(IS_FULL_RUN)('a story that throws', async () => {
     const { problem, place } = await checkScenario('story.startServers(', 'story.startServants(');
     expect(problem).toMatch(new RegExp(`^${place}: .*startServants is not a function`));
   });
@@ -126,7 +126,7 @@ export const rules: RuleBook = {
 };
 `;
 
-testWith()('a check finds a custom rule that rejects correct programs', async () => {
+test.runIf(IS_FULL_RUN)('a check finds a custom rule that rejects correct programs', async () => {
   const folder = createSuite(lab3);
   writeFiles(folder, { 'rules/index.ts': STRICT_RULE });
   const { scenarios, programs } = await checkSuite(await loadSuite(folder, LABS), []);
@@ -135,10 +135,12 @@ testWith()('a check finds a custom rule that rejects correct programs', async ()
   expect(scenarios[0]?.rejected[0]).toEqual({ program: 'solution', reason: 'sends-nothing' });
 });
 
-testWith()('a scenario that rejects only a newly allowed design gets a warning', async () => {
-  const folder = path.join(createTestFolder('suite-'), 'add-on');
-  writeAddOnSuite(lab3, folder);
-  const scenario = `
+test.runIf(IS_FULL_RUN)(
+  'a scenario that rejects only a newly allowed design gets a warning',
+  async () => {
+    const folder = path.join(createTestFolder('suite-'), 'add-on');
+    writeAddOnSuite(lab3, folder);
+    const scenario = `
     import { expect } from 'vitest';
     import { defineScenario } from '#kit/lab3';
     export default defineScenario({
@@ -148,11 +150,12 @@ testWith()('a scenario that rejects only a newly allowed design gets a warning',
         expect((await story.proposeToLeader())?.index).toBe(1);
       },
     });`;
-  writeFiles(folder, { 'scenarios/first-test.ts': scenario });
-  const { scenarios, warnings } = await checkSuite(await loadSuite(folder, LABS), []);
-  expect(scenarios).toMatchObject([{ id: 'first-test', rejected: [] }]);
-  expect(warnings.join()).toContain('first-test rejects all-parts/four-designs');
-});
+    writeFiles(folder, { 'scenarios/first-test.ts': scenario });
+    const { scenarios, warnings } = await checkSuite(await loadSuite(folder, LABS), []);
+    expect(scenarios).toMatchObject([{ id: 'first-test', rejected: [] }]);
+    expect(warnings.join()).toContain('first-test rejects all-parts/four-designs');
+  },
+);
 
 test('students see only what the suite shows, but the points still count', async () => {
   const suite = await loadSuite(createSuite(lab3), LABS);

@@ -29,7 +29,12 @@ import {
   type RecordedCommand,
 } from '../../../support/releases/recording.ts';
 import { compareWithLater } from '../../../support/releases/repeated-code.ts';
-import { isTestedRelease, TESTED_LABS, testWith } from '../../../support/tested-labs.ts';
+import {
+  isTestedRelease,
+  TESTED_LABS,
+  IS_FULL_RUN,
+  isTested,
+} from '../../../support/tested-labs.ts';
 import { UpdatedClone } from '../../../support/releases/updated-clone.ts';
 import { LABS } from '../../../../labs/index.ts';
 
@@ -154,22 +159,25 @@ export async function testRelease(release: string): Promise<void> {
     expect(code).toBe(0);
   });
 
-  testWith('lab1', 'lab3')('its commands keep their exit codes and JSON fields', async () => {
-    clone.makeMistake();
-    for (const { line, code, fields } of JSON.parse(
-      clone.read(COMMANDS_FILE),
-    ) as RecordedCommand[]) {
-      const printed = await clone.type(line);
-      expect(printed.code, `${line}\n${printed.stdout}${printed.stderr}`).toBe(code);
-      const now = fields ? listFields(JSON.parse(printed.stdout)) : [];
-      expect(
-        (fields ?? []).filter((field) => !now.includes(field)),
-        line,
-      ).toEqual([]);
-    }
-  });
+  test.runIf(isTested('lab1', 'lab3'))(
+    'its commands keep their exit codes and JSON fields',
+    async () => {
+      clone.makeMistake();
+      for (const { line, code, fields } of JSON.parse(
+        clone.read(COMMANDS_FILE),
+      ) as RecordedCommand[]) {
+        const printed = await clone.type(line);
+        expect(printed.code, `${line}\n${printed.stdout}${printed.stderr}`).toBe(code);
+        const now = fields ? listFields(JSON.parse(printed.stdout)) : [];
+        expect(
+          (fields ?? []).filter((field) => !now.includes(field)),
+          line,
+        ).toEqual([]);
+      }
+    },
+  );
 
-  testWith('lab1')('progress shows its scores, even after grading again', async () => {
+  test.runIf(isTested('lab1'))('progress shows its scores, even after grading again', async () => {
     const before = await clone.type('progress');
     expect(before.stdout).toMatch(/Lab 1 .* 25\/100 .* A ✓/);
     expect(before.stderr).toBe('');
@@ -177,7 +185,7 @@ export async function testRelease(release: string): Promise<void> {
     expect((await clone.type('progress')).stdout).toMatch(/Lab 1 .* \d\d\/100 .* A ✓/);
   });
 
-  testWith('lab3', 'lab7')('its saved failures load intact and replay', async () => {
+  test.runIf(isTested('lab3', 'lab7'))('its saved failures load intact and replay', async () => {
     const saved = clone.files.filter((file) => file.startsWith('.grades/failures/'));
     expect(saved).toContain('.grades/failures/3a-minority.json');
     for (const file of saved) {
@@ -199,7 +207,7 @@ export async function testRelease(release: string): Promise<void> {
     expect(same.code).toBe(1);
   });
 
-  testWith('lab3')('hint and explain use its last report', async () => {
+  test.runIf(isTested('lab3'))('hint and explain use its last report', async () => {
     for (const command of ['hint', 'explain']) {
       const { stdout, stderr, code } = await clone.type(command);
       expect([code, stderr]).toEqual([0, '']);
@@ -207,16 +215,21 @@ export async function testRelease(release: string): Promise<void> {
     }
   });
 
-  testWith('lab3')('--verify of its report says that the course has changed', async () => {
-    const { stderr, code } = await clone.type('grade 3a-minority --verify .grades/lab3.json');
-    expect(stderr).toMatch(
-      /match the report: .*\nThe course has changed: that was (an earlier version|version 1)/,
-    );
-    expect(stderr).not.toContain('the code has changed');
-    expect(code).toBe(1);
-  });
+  test.runIf(isTested('lab3'))(
+    '--verify of its report says that the course has changed',
+    async () => {
+      const { stderr, code } = await clone.type('grade 3a-minority --verify .grades/lab3.json');
+      expect(stderr).toMatch(
+        /match the report: .*\nThe course has changed: that was (an earlier version|version 1)/,
+      );
+      expect(stderr).not.toContain('the code has changed');
+      expect(code).toBe(1);
+    },
+  );
 
-  testWith('lab6').each(words.filter((word) => word === 'scenario lab6 6d-few-messages'))(
+  test
+    .runIf(isTested('lab6'))
+    .each(words.filter((word) => word === 'scenario lab6 6d-few-messages'))(
     'its costs are read, and not recorded twice',
     async () => {
       const before = clone.read('.grades/costs.txt');
@@ -234,21 +247,24 @@ export async function testRelease(release: string): Promise<void> {
     );
   });
 
-  testWith('lab1').each(ifOffered('class'))('a class keeps its table and its journal', async () => {
-    const [table, journal] = [
-      clone.read('released/grades.csv'),
-      clone.read('released/grades.jsonl'),
-    ];
-    const line =
-      'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/grades.csv';
-    const { code, stdout, stderr } = await clone.type(line);
-    expect(code).toBe(0);
-    expect(scores(clone.read('released/grades.csv'))).toEqual(scores(table));
-    expect(stdout + stderr).not.toMatch(/cannot be read|damaged/);
-    expect(clone.read('released/grades.jsonl').slice(0, journal.length)).toBe(journal);
-  });
+  test.runIf(isTested('lab1')).each(ifOffered('class'))(
+    'a class keeps its table and its journal',
+    async () => {
+      const [table, journal] = [
+        clone.read('released/grades.csv'),
+        clone.read('released/grades.jsonl'),
+      ];
+      const line =
+        'class released/submissions lab1b --only 1b-ghost --seeds 1 --out released/grades.csv';
+      const { code, stdout, stderr } = await clone.type(line);
+      expect(code).toBe(0);
+      expect(scores(clone.read('released/grades.csv'))).toEqual(scores(table));
+      expect(stdout + stderr).not.toMatch(/cannot be read|damaged/);
+      expect(clone.read('released/grades.jsonl').slice(0, journal.length)).toBe(journal);
+    },
+  );
 
-  testWith().each(words.filter((word) => word === 'flag class --decisions'))(
+  test.runIf(IS_FULL_RUN).each(words.filter((word) => word === 'flag class --decisions'))(
     'its decisions still define a team and exclude a folder',
     async () => {
       const decisions = clone.read('released/teams.decisions.csv');
@@ -266,7 +282,7 @@ export async function testRelease(release: string): Promise<void> {
     },
   );
 
-  testWith('lab1').each(words.filter((word) => word === 'flag class --late'))(
+  test.runIf(isTested('lab1')).each(words.filter((word) => word === 'flag class --late'))(
     'its ledger and decisions preserve attempts whose files were deleted',
     async () => {
       const readScores = () => clone.read('released/term.csv').match(/(?<=,)\w+,[\d.]*(?=,)/g);
@@ -285,14 +301,17 @@ export async function testRelease(release: string): Promise<void> {
     },
   );
 
-  testWith('lab7').each(since120)("a failure of its suite's custom rule replays", async () => {
-    const saved = clone.files.filter((file) => file.startsWith('.grades/suites/'));
-    expect(saved).toHaveLength(1);
-    const replayed = await clone.type(`replay ${saved[0]}`);
-    expect([replayed.code, replayed.stdout]).toEqual([1, expect.stringContaining('✗ unique')]);
-  });
+  test.runIf(isTested('lab7')).each(since120)(
+    "a failure of its suite's custom rule replays",
+    async () => {
+      const saved = clone.files.filter((file) => file.startsWith('.grades/suites/'));
+      expect(saved).toHaveLength(1);
+      const replayed = await clone.type(`replay ${saved[0]}`);
+      expect([replayed.code, replayed.stdout]).toEqual([1, expect.stringContaining('✗ unique')]);
+    },
+  );
 
-  testWith('lab7').each(since120)(
+  test.runIf(isTested('lab7')).each(since120)(
     'its stamps and claims are read, and grading appends only changes',
     async () => {
       const readAll = () => ['stamps', 'claims'].map((one) => clone.read(`.grades/${one}.txt`));
@@ -307,12 +326,15 @@ export async function testRelease(release: string): Promise<void> {
     },
   );
 
-  testWith('lab7').each(since130)('a failure of its --like-node library replays', async () => {
-    const { code, stdout } = await clone.type('replay .grades/failures/7c-loss.json');
-    expect([code, stdout]).toEqual([1, expect.stringContaining('✗ linearizable')]);
-  });
+  test.runIf(isTested('lab7')).each(since130)(
+    'a failure of its --like-node library replays',
+    async () => {
+      const { code, stdout } = await clone.type('replay .grades/failures/7c-loss.json');
+      expect([code, stdout]).toEqual([1, expect.stringContaining('✗ linearizable')]);
+    },
+  );
 
-  testWith().each(since130)('a class reuses the salt in its ledger', async () => {
+  test.runIf(IS_FULL_RUN).each(since130)('a class reuses the salt in its ledger', async () => {
     const table = clone.read('released/salted.csv');
     const { code, stdout, stderr } = await clone.type(SALTED_CLASS);
     expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('Reusing --salt')]);
@@ -322,16 +344,19 @@ export async function testRelease(release: string): Promise<void> {
     expect(scores(clone.read('released/salted.csv'))).toEqual(scores(table));
   });
 
-  testWith('lab1').each(since130)('a failure from its second look replays', async () => {
-    clone.makeMistake(RARE_MISTAKE);
-    const found = clone.files.find((file) => file.startsWith('.grades/found/'));
-    const { code, stdout } = await clone.type(`replay ${found}`);
-    expect([code, stdout]).toEqual([1, expect.stringContaining('✗ no-throw')]);
-  });
+  test.runIf(isTested('lab1')).each(since130)(
+    'a failure from its second look replays',
+    async () => {
+      clone.makeMistake(RARE_MISTAKE);
+      const found = clone.files.find((file) => file.startsWith('.grades/found/'));
+      const { code, stdout } = await clone.type(`replay ${found}`);
+      expect([code, stdout]).toEqual([1, expect.stringContaining('✗ no-throw')]);
+    },
+  );
 
   const since140 = QUEUE_JOB_FILE in readArchive(release) ? [release] : [];
 
-  testWith().each(since140)(
+  test.runIf(IS_FULL_RUN).each(since140)(
     'its tables that a suite filled keep their columns and scores',
     async () => {
       const readTables = () =>
@@ -351,14 +376,17 @@ export async function testRelease(release: string): Promise<void> {
     },
   );
 
-  testWith().each(since140)('its queue job is graded with the suite that it carries', async () => {
-    const packed = JSON.parse(clone.read(QUEUE_JOB_FILE));
-    const { suite, ...job } = unpack(packed, JOB_ADDRESS, isSince150 ? QUEUE_SECRET : '');
-    const result = await useQueuedSuite(suite, (one) => gradeJob(GradeJob.parse(job), 1, one));
-    expect(result.scenarios.map(({ verdict }) => verdict)).toEqual(['pass']);
-  });
+  test.runIf(IS_FULL_RUN).each(since140)(
+    'its queue job is graded with the suite that it carries',
+    async () => {
+      const packed = JSON.parse(clone.read(QUEUE_JOB_FILE));
+      const { suite, ...job } = unpack(packed, JOB_ADDRESS, isSince150 ? QUEUE_SECRET : '');
+      const result = await useQueuedSuite(suite, (one) => gradeJob(GradeJob.parse(job), 1, one));
+      expect(result.scenarios.map(({ verdict }) => verdict)).toEqual(['pass']);
+    },
+  );
 
-  testWith('lab3').each(since150)(
+  test.runIf(isTested('lab3')).each(since150)(
     'its salt selects the same seed, which its seed key replays',
     async () => {
       clone.makeMistake();
@@ -370,7 +398,7 @@ export async function testRelease(release: string): Promise<void> {
     },
   );
 
-  testWith().each(since150)(
+  test.runIf(IS_FULL_RUN).each(since150)(
     'a column that it took over from 1.4.0 keeps the older seeds',
     async () => {
       const table = clone.read('released/legacy-salted.csv');
@@ -380,22 +408,25 @@ export async function testRelease(release: string): Promise<void> {
     },
   );
 
-  testWith().each(ifOffered('cluster'))('a cluster resumes from its disks', async () => {
-    const readLog = () =>
-      (readJournals(clone.path('released/cluster/n1')).cells['log'] as { entries: unknown[] })
-        .entries;
-    const before = readLog();
-    expect(before.length).toBeGreaterThan(1);
-    const { code } = await clone.type('cluster lab3 --data released/cluster', (out) =>
-      /leader/.test(out),
-    );
-    expect(code).toBe(0);
-    expect(readJournals(clone.path('released/cluster/n1')).life).toBe(2);
-    // The last entry may not have been committed.
-    expect(readLog().slice(0, before.length - 1)).toEqual(before.slice(0, -1));
-  });
+  test.runIf(IS_FULL_RUN).each(ifOffered('cluster'))(
+    'a cluster resumes from its disks',
+    async () => {
+      const readLog = () =>
+        (readJournals(clone.path('released/cluster/n1')).cells['log'] as { entries: unknown[] })
+          .entries;
+      const before = readLog();
+      expect(before.length).toBeGreaterThan(1);
+      const { code } = await clone.type('cluster lab3 --data released/cluster', (out) =>
+        /leader/.test(out),
+      );
+      expect(code).toBe(0);
+      expect(readJournals(clone.path('released/cluster/n1')).life).toBe(2);
+      // The last entry may not have been committed.
+      expect(readLog().slice(0, before.length - 1)).toEqual(before.slice(0, -1));
+    },
+  );
 
-  testWith().each(ifOffered('cluster'))(
+  test.runIf(IS_FULL_RUN).each(ifOffered('cluster'))(
     "a damaged disk stops a cluster from starting, and isn't modified",
     async () => {
       const file = clone.path('released/cluster/n2/journal-1');
