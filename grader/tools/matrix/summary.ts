@@ -64,7 +64,10 @@ const listFalseAlarms = (mutants: LabMutants): string[] =>
 export function findRecordProblems(one: LabMutants): Problem[] {
   const file = displayPath(explanationsFile(one.lab));
   const [ids, killed] = [one.mutations.map(({ id }) => id), listIds(one, 'killed')];
-  const describeEnd = (id: string): string => (ids.includes(id) ? 'is killed' : 'no longer exists');
+  const describeEnd = (id: string): string =>
+    ids.includes(id)
+      ? 'is killed. Delete the line.'
+      : "no longer exists. Give the line the mutant's new ID, or delete it.";
   const command = `npm run matrix ${one.lab.id} -- --mechanical`;
   return [
     ...listIds(one, 'not run').map((id) => ({
@@ -80,7 +83,7 @@ export function findRecordProblems(one: LabMutants): Problem[] {
       .filter((id) => !ids.includes(id) || killed.includes(id))
       .map((id) => ({
         file,
-        text: `explains "${id}", which ${describeEnd(id)}. Delete the line.`,
+        text: `explains "${id}", which ${describeEnd(id)}`,
       })),
   ];
 }
