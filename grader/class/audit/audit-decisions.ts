@@ -81,7 +81,7 @@ function checkUnapplied(row: Override, { session, items }: DecisionInputs): Revi
     return isOurs ? flag("overlaps this run's parts, but isn't one of the table's columns") : [];
   }
   return matches.length > 0 && !matches.includes(column ?? -1)
-    ? []
+    ? flag('is a gradebook column that no lab has filled yet', true)
     : flag("isn't a lab or a column of this table");
 }
 
@@ -106,13 +106,12 @@ function checkApplied({ session, grades }: DecisionInputs): ReviewItem[] {
 
 /** Finds the rows that assign or exclude a submission that no download has ever contained. */
 function checkAssignments({ session, decisions }: DecisionInputs): ReviewItem[] {
-  const { files, ledger, before } = session;
+  const { files, ledger } = session;
   // Older ledgers don't say which rows were applied.
   if (!ledger.seenDecisions) return [];
-  // A shared file has rows for other tables: those that it came with, and those that a run added.
+  // In a shared file, a run into another table may have added the row.
   const isOtherTables = ({ note }: Decision): boolean =>
-    !hasOwnDecisions(files) &&
-    (before.decisionsPath !== ledger.decisionsPath || OWN_NOTE.test(note));
+    !hasOwnDecisions(files) && OWN_NOTE.test(note);
   const { people } = session.list;
   return (
     decisions
@@ -126,6 +125,19 @@ function checkAssignments({ session, decisions }: DecisionInputs): ReviewItem[] 
         mayBeRight: true,
       }))
   );
+}
+
+/** Matches a score adjustment, such as `+5` or `to 68`, at the start of a note. */
+const ADJUSTMENT = /^([+-]|to) ?\d/i;
+
+/** Finds the rows whose adjustment is only in their note, which the command never applies. */
+function checkNotes({ decisions }: DecisionInputs): ReviewItem[] {
+  const isOverride = ({ location }: Decision): boolean =>
+    decisions.overrides.some((one) => one.location === location);
+  const problem = 'a note changes no grade. Put the adjustment under "points".';
+  return decisions.lines
+    .filter((row) => !isOverride(row) && ADJUSTMENT.test(row.note))
+    .map((row) => ({ row, problem, mayBeRight: true }));
 }
 
 const listRows = (file: Decisions | undefined): Decision[] =>
@@ -160,6 +172,7 @@ export function auditDecisions(run: DecisionInputs): string[] {
       [...unapplied.flatMap((row) => checkUnapplied(row, run)), ...checkApplied(run)],
       ...columns.map(({ name }) => name),
     ),
+    ...checkNotes(run).flatMap((item) => addHashes([item], item.row.note)),
     ...addHashes([...checkAssignments(run), ...checkUnread(run, seen)]),
   ].filter(({ hash, mayBeRight }) => !mayBeRight || !seen.has(hash));
   for (const row of decisions.lines) seen.add(hashRow(row));

@@ -320,7 +320,7 @@ describe('the decisions file', () => {
     [',ada,why,lab1,,+1', [0, 0], '8'],
     [',ada,why,Lab 1 (8801),,+1', [0, 0], '8'],
     [',ada,why,lab3b1+lab3b2,,+1', [0, 0], '7'],
-    [',ada,why,MapReduce,,+1', [0, 0], '7'],
+    [',ada,why,MapReduce,,+1', [1, 0], '7'],
     [',ada,why,Lab 01,,+1', [1, 1], '7'],
     [',ada,why,lab9,,+1', [1, 1], '7'],
     [',ada,why,lab1a,2026-03-09', [1, 1], '7'],
@@ -370,6 +370,23 @@ describe('the decisions file', () => {
     expect([(await run({ decisions: `${top}/term.csv` })).code, (await run()).code]).toEqual([
       1, 0,
     ]);
+  });
+
+  test.each([',ada,five more points', 'ada.zip,ada,+5 for the report'])(
+    'the row %s changes no grade, and needs review once',
+    async (row) => {
+      const { run, decide } = await startTerm('Canvas');
+      decide(row);
+      const first = await run();
+      expect(first.said).toContain("wasn't applied");
+      expect([first.code, (await run()).code]).toEqual([1, 0]);
+    },
+  );
+
+  test('a row that a shared file came with needs review once if it matches nothing', async () => {
+    const { top, run } = await startTerm('Canvas', { 'term.csv': `${HEADER}\nadda,-` });
+    const first = await run({ decisions: `${top}/term.csv` });
+    expect([first.code, (await run()).code]).toEqual([1, 0]);
   });
 
   test('a number or date under an unknown header needs review once', async () => {
