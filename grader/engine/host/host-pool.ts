@@ -1,7 +1,6 @@
 /** Distributes tasks over sandboxed workers (*hosts*), both in Node and in the browser. */
 import { MAX_TRIES } from '../faults/grader-fault.ts';
-import { isEndedByStorm } from '../grading/stopped-run.ts';
-import { EndlessLoops, type RunInHost } from './loops/endless-loops.ts';
+import { locateEndlessLoop } from './loops/locate-endless-loop.ts';
 import type { Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
 
@@ -9,7 +8,7 @@ import type { TaskOutcome } from './task-outcome.ts';
 export type Host = {
   /** Resolves when the host is ready, or with the reason why it failed to start. */
   start(): Promise<TaskOutcome<Task> | { kind: 'ready' }>;
-  readonly run: RunInHost;
+  run(code: string, task: Task): Promise<TaskOutcome<Task>>;
   end(): void;
   readonly hasEnded: boolean;
   readonly taskCount: number;
@@ -24,7 +23,7 @@ export type HostSource = {
 
 const isHost = (value: Host | TaskOutcome<Task>): value is Host => !('kind' in value);
 
-type RunArgs = Parameters<RunInHost>;
+type RunArgs = Parameters<Host['run']>;
 type QueuedTask = {
   readonly code: string;
   readonly task: Task;
@@ -37,11 +36,9 @@ function isConclusive(outcome: TaskOutcome<Task>, isFresh: boolean, tries: numbe
   // `broken` means that the task couldn't be run, and `hung` that it exceeded any limit or crashed.
   if (outcome.kind === 'broken') return outcome.interruptedBy === undefined;
   if (outcome.kind !== 'hung') return true;
-  // Out of memory: retry if earlier tasks may have used up this host's heap, unless the program
-  // flooded the network, which would exhaust any host. Retry a V8 crash (`died`) once, because the
-  // machine may have been short of memory.
-  if (outcome.exceeded.kind === 'memory')
-    return isFresh || isEndedByStorm(outcome.exceeded, outcome.sample);
+  // Out of memory: retry if earlier tasks may have used up this host's heap. Retry a V8 crash
+  // (`died`) once, because the machine may have been short of memory.
+  if (outcome.exceeded.kind === 'memory') return isFresh;
   return outcome.exceeded.kind !== 'died' || tries > 1;
 }
 
@@ -53,7 +50,6 @@ export class HostPool {
   readonly #source: HostSource;
   /** The maximum number of tasks that run at once, as in `--jobs`. It may change during a run. */
   jobs: number;
-  readonly #loops = new EndlessLoops(); // Makes repeated hangs in the same loop fail fast.
   readonly #queue: QueuedTask[] = [];
   readonly #hosts = new Set<Host>();
   readonly #idle: Host[] = [];
@@ -113,9 +109,11 @@ export class HostPool {
   }
 
   async #runQueued(queued: QueuedTask): Promise<void> {
-    const outcome = await this.#loops.run(queued.code, queued.task, (...args) =>
-      this.#runWithRetries(queued, args),
-    );
+    const { code, task } = queued;
+    const run: Host['run'] = (...args) => this.#runWithRetries(queued, args);
+    let outcome = await run(code, task);
+    if (outcome.kind === 'hung' && task.type === 'run')
+      outcome = await locateEndlessLoop(code, task, outcome, run);
     if (!queued.isCanceled && !this.#ended) queued.settle(outcome);
   }
 
@@ -165,7 +163,6 @@ export class HostPool {
    */
   cancelTasks(): void {
     this.#queue.length = 0;
-    this.#loops.forget();
     for (const [queued, host] of this.#running) {
       queued.isCanceled = true;
       host?.end();

@@ -2,10 +2,7 @@
 
 /** How long a program may spend on one simulator event before it counts as hung. */
 export const HANG_TIMEOUT_MS = 5000;
-/**
- * If an event takes this long, the host notifies the pool of a possible infinite loop, since other
- * hosts may be stuck in the same loop.
- */
+/** An event that takes this long has *stalled*: it may be an infinite loop. */
 export const STALL_MS = 300;
 /** The base limit on a task's total CPU time. Each seed adds `CPU_MS_PER_SEED`. */
 export const MAX_CPU_MS = 30_000;

@@ -19,4 +19,12 @@ export type TaskOutcome<T extends Task = RunTask> =
   /** The host rejected the submission's code. */
   | { readonly kind: 'refused'; readonly error: string }
   /** The grader failed, and the submission isn't at fault. */
-  | { readonly kind: 'broken'; readonly error: string; readonly interruptedBy?: 'host' | 'budget' };
+  | {
+      readonly kind: 'broken';
+      readonly error: string;
+      readonly interruptedBy?: 'host' | 'budget';
+      /** The task set `stopsAtStall`, and was abandoned at a slow event. */
+      readonly hasStalled?: true;
+    };
+
+export const STALLED = { kind: 'broken', error: 'the task stalled', hasStalled: true } as const;

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { HostPool, type Host } from '../../../engine/host/host-pool.ts';
 
 test.each([
-  ['a leak', undefined, 2],
-  ['a message storm', { period: 0.001, answers: 0 }, 1],
-])('only a leak that fills a reused host gets a retry: %s', async (_, sample, tries) => {
+  ['a leak', undefined],
+  ['a message storm', { period: 0.001, answers: 0 }],
+])('a task that fills a reused host is retried on a fresh one: %s', async (_, sample) => {
   let runs = 0;
   const createHost = async (): Promise<Host> => ({
     start: async () => ({ kind: 'ready' }),
@@ -23,5 +23,5 @@ test.each([
     onProgress() {},
   });
   await new HostPool({ createHost }, 1).run({ code: '' }, { type: 'openTests' } as never);
-  expect(runs).toBe(tries);
+  expect(runs).toBe(2);
 });

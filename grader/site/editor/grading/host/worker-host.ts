@@ -1,7 +1,7 @@
 /** Runs hosts as web workers. This is the browser counterpart of `engine/host/host-process.ts`. */
 import type { Host, HostSource } from '../../../../engine/host/host-pool.ts';
 import type { ExceededLimit, HostMessage, Task } from '../../../../engine/host/protocol.ts';
-import type { TaskOutcome } from '../../../../engine/host/task-outcome.ts';
+import { STALLED, type TaskOutcome } from '../../../../engine/host/task-outcome.ts';
 import { toV8Stack } from '../../../../engine/loader/to-v8-stack.ts';
 import { PrintLog } from '../../../../engine/run/print-log.ts';
 import type { EventSample } from '../../../../kit/lab-kit.ts';
@@ -46,7 +46,7 @@ class WorkerHost implements Host {
   #loaded: string | undefined;
   #sample: EventSample | undefined;
   readonly #prints = new PrintLog();
-  #onStall: (() => boolean) | undefined;
+  #stopsAtStall = false;
   #resolve: ((outcome: Outcome) => void) | undefined;
 
   constructor(url: string, mark: (code: string) => string) {
@@ -63,9 +63,9 @@ class WorkerHost implements Host {
     return new Promise((resolve) => (this.#resolve = resolve));
   }
 
-  run(code: string, task: Task, onStall?: () => boolean): Promise<TaskOutcome<Task>> {
+  run(code: string, task: Task): Promise<TaskOutcome<Task>> {
     this.taskCount++;
-    this.#onStall = onStall;
+    this.#stopsAtStall = task.type === 'run' && task.stopsAtStall === true;
     const message: ToHost = code === this.#loaded ? { task } : { task, code: this.#mark(code) };
     this.#loaded = code;
     return new Promise((resolve) => {
@@ -104,8 +104,7 @@ class WorkerHost implements Host {
   addProcessorTime(ms: number): void {
     const exceeded = this.watchdog?.addProcessorTime(ms, performance.now());
     if (exceeded) this.#stop(exceeded);
-    else if (this.watchdog?.isStalled && this.#onStall?.())
-      this.#settle({ kind: 'broken', error: 'the task stalled and was abandoned' });
+    else if (this.watchdog?.isStalled && this.#stopsAtStall) this.#settle(STALLED);
   }
 
   #settle(outcome: Outcome): void {

@@ -21,8 +21,6 @@ export type Cheat = {
   readonly seed?: number;
   /** The time budget for grading, in ms. */
   readonly budget?: number;
-  /** How many times to grade it. Only the last result is checked. Defaults to 1. */
-  readonly grades?: number;
   /** The last Node version that has the feature that the cheat uses. */
   readonly upToNode?: number;
   /**

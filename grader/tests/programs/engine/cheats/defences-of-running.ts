@@ -183,12 +183,6 @@ export const RUNNING_DEFENCES = {
     'entry: pool.reference ?? solutionEntry(target.lab)',
     'entry: options.entry',
   ),
-  'unnamed-guard': defence(
-    "A program that mentions the loop guard's name doesn't get a loop guard.",
-    'grader/engine/host/loops/guard-loops.ts',
-    'if (code.includes(GUARD_NAME)) return [];',
-    '',
-  ),
   'blame-for-long-texts': defence(
     'Exceeding the maximum string length is blamed on the program, wherever it happens.',
     'grader/engine/grading/score.ts',

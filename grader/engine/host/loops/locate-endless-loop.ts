@@ -1,0 +1,47 @@
+/**
+ * Finds the loop that caused a hang. The watchdog stops a program anywhere, often in a function that
+ * the loop calls. So a *probe* reruns the seed with *guards* (iteration counters), which stop at the
+ * loop's head. A probe changes only the location in the report, never a verdict.
+ */
+import { SUBMISSION_FILE } from '../../loader/evaluate.ts';
+import type { RunTask, Task } from '../protocol.ts';
+import type { TaskOutcome } from '../task-outcome.ts';
+
+/** If no loop reaches the iteration limit in this time, the watchdog's location stands. */
+const MAX_PROBE_CPU_MS = 3000;
+
+type Hang = Extract<TaskOutcome<Task>, { kind: 'hung' }>;
+
+const listBundleLines = (stack: string): number[] =>
+  stack
+    .split(`(${SUBMISSION_FILE}:`)
+    .slice(1)
+    .map((rest) => Number.parseInt(rest, 10));
+
+/** Returns `hang` with a stack trace that points to the infinite loop, if there is one. */
+export async function locateEndlessLoop(
+  code: string,
+  task: RunTask,
+  hang: Hang,
+  run: (code: string, task: Task) => Promise<TaskOutcome<Task>>,
+): Promise<Hang> {
+  const { exceeded, done: finishedSeeds } = hang;
+  if (!['hung', 'memory', 'growing'].includes(exceeded.kind)) return hang;
+  // Load the parser lazily, since it's rarely needed.
+  const parser = await import('./guard-loops.ts').catch(() => undefined);
+  if (!parser) return hang;
+  const stackLines = listBundleLines(exceeded.stack);
+  const loops = parser
+    .findLoops(code)
+    .filter(({ firstLine, lastLine }) =>
+      stackLines.some((line) => firstLine <= line && line <= lastLine),
+    );
+  if (loops.length === 0) return hang;
+  const seeds = task.seeds.slice(finishedSeeds, finishedSeeds + 1);
+  const probe = { ...task, seeds, minSeeds: 1, maxCpuMs: MAX_PROBE_CPU_MS, stopsAtStall: false };
+  const outcome = await run(parser.guardLoops(code, loops), probe);
+  const caught = outcome.kind === 'hung' ? outcome.exceeded : undefined;
+  // Ignore a long but finite loop that ran in an earlier event.
+  if (caught?.kind !== 'hung' || caught.events !== exceeded.events) return hang;
+  return { ...hang, exceeded: { ...exceeded, stack: caught.stack } };
+}
