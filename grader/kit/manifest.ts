@@ -18,6 +18,11 @@ export const Part = z.strictObject({
   steps: z.array(Step),
   /** Scenario IDs, in the order in which they are run and reported. */
   scenarios: z.array(z.string()),
+  /**
+   * IDs of scenarios that are worth no points, because programs that followed an earlier release's
+   * assignment may fail them. The second look and `soak` run them, but grading never does.
+   */
+  unscored: z.array(z.string()).default([]),
   /** The level of the website's game that illustrates this part's main idea. */
   level: z.string().optional(),
   /** An optional extra part, which doesn't count toward the 100 points or affect the exit code. */
@@ -113,6 +118,13 @@ export function createLabs(
 
 export const scenarioIds = (lab: Lab): readonly string[] =>
   lab.parts.flatMap((part) => part.scenarios);
+
+/** Like `scenarioIds`, but includes the unscored scenarios. */
+export const allScenarioIds = (lab: Lab): readonly string[] =>
+  lab.parts.flatMap((part) => [...part.scenarios, ...part.unscored]);
+
+export const findPartOfScenario = ({ parts }: Lab, id: string): Part | undefined =>
+  parts.find(({ scenarios, unscored }) => scenarios.includes(id) || unscored.includes(id));
 
 /** What to grade: a whole lab, one part, one step, or a sum of parts and steps. */
 export type GradeTarget = {

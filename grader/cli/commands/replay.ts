@@ -38,6 +38,7 @@ import { shrinkSavedFailure } from '../../engine/shrink/shrink-saved-failure.ts'
 import { loadSuite, openSuitePool, type CustomSuite } from '../../engine/suites/load-suite.ts';
 import { locateSuiteError } from '../../engine/suites/suite-mistakes.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
+import { findPartOfScenario } from '../../kit/manifest.ts';
 import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
 import type { DependencySource } from '../../engine/programs/dependency-labs.ts';
 import { BundleError } from '../../engine/loader/bundle-submission.ts';
@@ -104,7 +105,7 @@ function loadSavedFailure(word: string): { readonly saved: SavedFailure; readonl
   if (file === undefined) {
     const id = path.basename(word, '.json');
     const isScenario =
-      !isSavedSuiteFailure(word) && LABS.some((lab) => scenarioIds(lab).includes(id));
+      !isSavedSuiteFailure(word) && LABS.some((lab) => findPartOfScenario(lab, id));
     const again = isScenario ? ` To run its scenario: npm run replay ${id}` : '';
     throw new UsageError(
       `There is no file ${word}. A saved failure is deleted once its scenario passes.${again}`,
@@ -204,6 +205,8 @@ async function findAssignment(id: string, flags: Flags<'replay'>): Promise<Assig
   if (lab) return resolveAssignment({ lab }, flags, suite);
   if (!suite && findLabOfScenario(LABS, id))
     return findAssignment(id, { ...flags, 'no-suites': true });
+  const unscored = suite ? undefined : LABS.find((one) => findPartOfScenario(one, id));
+  if (unscored) return resolveAssignment({ lab: unscored }, { ...flags, 'no-suites': true });
   throw new UsageError(describeUnknownScenario(id, labs.flatMap(scenarioIds)));
 }
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Scenario } from '../../kit/scenario.ts';
 import { displayPath, suiteFolder } from '../paths.ts';
 import type { SuiteEntry } from './choose-scenarios.ts';
-import { scenarioIds, type Lab, type Part } from '../../kit/manifest.ts';
+import { allScenarioIds, type Lab, type Part } from '../../kit/manifest.ts';
 
 export type { SuiteEntry };
 
@@ -43,12 +43,17 @@ function describeLoadError({ message, name, stack = '' }: Error, file: string): 
 }
 
 export const scenarioFiles = (lab: Lab): Readonly<Record<string, string>> =>
-  Object.fromEntries(scenarioIds(lab).map((id) => [id, path.join(suiteFolder(lab), `${id}.ts`)]));
+  Object.fromEntries(
+    allScenarioIds(lab).map((id) => [id, path.join(suiteFolder(lab), `${id}.ts`)]),
+  );
 
 /** Loads a lab's built-in scenarios, in manifest order. */
-export async function readSuite(lab: Lab): Promise<SuiteEntry[]> {
+export async function readSuite(
+  lab: Lab,
+  kind: 'scenarios' | 'unscored' = 'scenarios',
+): Promise<SuiteEntry[]> {
   const folder = suiteFolder(lab);
-  const entries = lab.parts.flatMap((part) => part.scenarios.map((id) => ({ id, part })));
+  const entries = lab.parts.flatMap((part) => part[kind].map((id) => ({ id, part })));
   return Promise.all(
     entries.map(async ({ id, part }) => {
       const file = path.join(folder, `${id}.ts`);

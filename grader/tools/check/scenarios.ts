@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { Lab } from '../../labs/index.ts';
+import { allScenarioIds, type Lab } from '../../kit/manifest.ts';
 import { findAnchorProblem, type MarkdownPages } from './links.ts';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
@@ -94,7 +94,7 @@ function findManifestProblems(
 ): Problem[] {
   const file = manifestFile(lab);
   const folder = `grader/labs/${lab.folder}/scenarios`;
-  const listed = lab.parts.flatMap((part) => part.scenarios);
+  const listed = allScenarioIds(lab);
   const absent = listed
     .filter((id) => !points.has(id))
     .map((id) => `lists ${id}, but there is no ${folder}/${id}.ts.`);
@@ -111,5 +111,8 @@ function findManifestProblems(
     const text = `${given}, but its scenarios are worth ${sum}.`;
     return complete && sum !== part.points ? [text] : [];
   });
-  return [...absent, ...unlisted, ...twice, ...sums].map((text) => ({ file, text }));
+  const withPoints = lab.parts
+    .flatMap(({ unscored }) => unscored.filter((id) => points.get(id)))
+    .map((id) => `lists ${id} as unscored, so its points must be 0.`);
+  return [...absent, ...unlisted, ...twice, ...sums, ...withPoints].map((text) => ({ file, text }));
 }

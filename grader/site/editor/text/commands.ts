@@ -29,7 +29,7 @@ export type EditorContext = Pick<EditorData, 'labs' | 'pages' | 'plays'> & {
 export const nameLab = (id: string): string => `Lab ${id.slice(3)}`;
 
 export const hasScenario = ({ parts }: EditorLab, id: string): boolean =>
-  parts.some(({ scenarios }) => scenarios.includes(id));
+  parts.some(({ scenarios, unscored }) => scenarios.includes(id) || unscored.includes(id));
 
 export function describeSelection(
   { part, step, scenario, seeds }: GradeSelection,
