@@ -10,6 +10,7 @@ import {
   type Rule,
   type Violation,
 } from '../../kit/monitor.ts';
+import { AbsentNodes } from './absent-nodes.ts';
 import { markCrashFree, ProofContext } from './proof-context.ts';
 import { describeThrown } from '../grading/verdict.ts';
 
@@ -26,6 +27,7 @@ export class RunJudge {
   readonly #monitors: readonly Monitor[];
   readonly #printReaders: readonly Monitor[];
   readonly #proofContext = new ProofContext(); // Finds the events that led up to a violation.
+  readonly #absentNodes = new AbsentNodes();
   #violations: Violation[] = [];
 
   constructor(kit: Pick<LabKit, 'rules' | 'labels'>, rules: readonly Rule[], run: JudgedRun) {
@@ -50,12 +52,15 @@ export class RunJudge {
     if (!this.#ruleIds.includes(rule)) return;
     const at = this.#run.now();
     if (this.#violations.some((earlier) => earlier.at < at)) return;
-    this.#violations.push({ rule, node, at, text: truncateText(text), proof: proof.map(toProof) });
+    const isLimit = this.#kit.rules.rules.some(({ id, judgesSpeed }) => id === rule && judgesSpeed);
+    const fullText = isLimit ? this.#absentNodes.addTo(truncateText(text)) : truncateText(text);
+    this.#violations.push({ rule, node, at, text: fullText, proof: proof.map(toProof) });
     this.#run.stop();
   }
 
   observe(event: TraceEvent): void {
     this.#proofContext.observe(event);
+    this.#absentNodes.observe(event);
     if (event.type === 'bug') this.#report(NO_THROW, event.node, describeThrown(event), []);
     else this.#notifyMonitors(event, 0);
   }
