@@ -29,6 +29,9 @@ const MAX_REPORT_EXCERPTS = 3;
 const findThrow = ({ effects }: Turn): Effect | undefined =>
   effects.find(({ type }) => type === 'bug');
 
+const findCited = ({ effects }: Turn, { proof }: ViolationEvidence): Effect | undefined =>
+  effects.findLast(({ event }) => proof.some((row) => row.event === event));
+
 const countValues = ({ lines }: FunctionRun): number => lines.filter(({ values }) => values).length;
 
 /** Picks the function with the most lines of recorded values, which avoids thin wrappers. */
@@ -37,13 +40,13 @@ const findLongest = (runs: readonly FunctionRun[]): FunctionRun | undefined =>
 
 function createExcerpt(
   recording: Recording,
-  { proof }: ViolationEvidence,
+  violation: ViolationEvidence,
   [turn, relation]: readonly [Turn, Relation],
   runs: readonly FunctionRun[],
 ): CodeExcerpt {
   const stack = findThrow(turn)?.stack.slice(0, MAX_FRAMES) ?? [];
   const frames = stack.flatMap((frame) => describeFrame(recording, turn, frame) ?? []);
-  const effect = turn.effects.findLast(({ event }) => proof.some((row) => row.event === event));
+  const effect = findCited(turn, violation);
   const onStack = runs.flatMap((run) => {
     const frame = effect?.stack.find(({ funcIndex }) => funcIndex === run.funcIndex);
     return frame ? [{ ...run, line: frame.line }] : [];
@@ -113,7 +116,7 @@ export function* generateExcerpts(
   const related = relateTurns(recording, violation);
   for (const isLastPass of [false, true])
     for (const [turn, relation] of related) {
-      const all = listFunctionRuns(recording, turn).filter(
+      const all = listFunctionRuns(recording, turn, findCited(turn, violation)).filter(
         (run) => isLastPass || recording.blamesDependency || isInLab(run) || findThrow(turn),
       );
       const isRepeated = repeatsCited && !isLastPass && relation === 'cited' && !all.some(isNew);

@@ -1,6 +1,9 @@
+import type { Call } from './code-probes.ts';
 import type { SiteVisit } from './recording.ts';
 
-type Execution = NonNullable<SiteVisit['latest']>;
+type Latest = NonNullable<SiteVisit['latest']>;
+type Visit = { readonly site: number; latest?: Latest };
+type Execution = Latest & { readonly visit: Visit };
 
 const MAX_PREVIEWS_PER_SITE = 20_000;
 const MAX_EXCEPTIONS = 100;
@@ -11,22 +14,24 @@ const MAX_EXCEPTIONS = 100;
  */
 export class LastValues {
   readonly #bySite = new Map<number, Execution>();
-  readonly #byStack = new Map<string, ReadonlyMap<number, Execution>>();
+  readonly #counts = new Map<number, number>();
+  readonly #byStack = new Map<string, readonly Execution[]>();
   #order = 0;
 
-  /** @param count how often the site has run in this turn */
-  add(site: number, count: number, preview: () => string[]): void {
+  add(visit: Visit, call: Call | undefined, preview: () => string[]): void {
+    const count = (this.#counts.get(visit.site) ?? 0) + 1;
+    this.#counts.set(visit.site, count);
     const values = count <= MAX_PREVIEWS_PER_SITE ? preview() : [];
-    this.#bySite.set(site, { order: this.#order++, values });
+    this.#bySite.set(visit.site, { visit, call: call?.id ?? 0, order: this.#order++, values });
   }
 
   /** Takes a snapshot for the first exception with this stack. */
   save(stack: string): void {
     if (!this.#byStack.has(stack) && this.#byStack.size < MAX_EXCEPTIONS)
-      this.#byStack.set(stack, new Map(this.#bySite));
+      this.#byStack.set(stack, [...this.#bySite.values()]);
   }
 
-  find(stack: string): ReadonlyMap<number, Execution> | undefined {
+  find(stack: string): readonly Execution[] | undefined {
     return this.#byStack.get(stack);
   }
 }

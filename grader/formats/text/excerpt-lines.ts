@@ -103,6 +103,7 @@ export function listCodeHints(
       ...frameLines(excerpt, style, HINT_ROWS.function, HINT_ROWS.function),
       ...[excerpt.main ?? [], excerpt.helpers]
         .flat()
+        .flatMap((run) => run.calls.map((call) => ({ ...run, calls: [call] })))
         .map((run) => functionLines(run, style, HINT_ROWS.function)),
     ];
     for (const [i, block] of blocks.entries()) {

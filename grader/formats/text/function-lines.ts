@@ -34,7 +34,7 @@ function sourceLines(
 }
 
 /**
- * Formats a function's name, arguments and executed lines. If there isn't room for every line,
+ * Formats a function's name, and the arguments and executed lines of its first call in `calls`. If there isn't room for every line,
  * those with recorded values take priority.
  */
 export function functionLines(
@@ -43,7 +43,8 @@ export function functionLines(
   maxRows: number,
   prefix = '',
 ): string[] {
-  const parameters = run.parameters
+  const [call = { parameters: [], lines: [] }] = run.calls;
+  const parameters = call.parameters
     .filter(({ values }) => values.length > 0)
     .map(({ name, values }) => `${name} = ${values.join(', then ')}`)
     .toSorted((a, b) => a.length - b.length);
@@ -54,8 +55,8 @@ export function functionLines(
     3 * withParameters.length > maxRows && withParameters.length > bold.length
       ? bold
       : withParameters;
-  const margin = Math.min(...run.lines.map(({ text }) => text.search(/\S/)));
-  const all = run.lines.map((one) => ({ ...one, rows: sourceLines(one, margin, style) }));
+  const margin = Math.min(...call.lines.map(({ text }) => text.search(/\S/)));
+  const all = call.lines.map((one) => ({ ...one, rows: sourceLines(one, margin, style) }));
   const latestFirst = all.toReversed();
   const kept = new Set(all.filter(({ line }) => line === run.line));
   let room = maxRows - heading.length - [...kept].flatMap(({ rows }) => rows).length;

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { World, type BootNode } from '#harness';
 import { addProbes } from '../../../../engine/recording/add-probes.ts';
 import { codeProbes, listenToProbes } from '../../../../engine/recording/code-probes.ts';
-import { formatValues } from '../../../../engine/recording/turn-listing.ts';
+import { listFunctionRuns } from '../../../../engine/recording/function-runs.ts';
+import { formatValues, listFunctions } from '../../../../engine/recording/turn-listing.ts';
 import { TurnRecorder } from '../../../../engine/recording/turn-recorder.ts';
 
 const ignore = (): void => {};
@@ -13,7 +14,7 @@ const watchdog = { runBegins: ignore, nameNode: ignore, enterNode: ignore, leave
  * await a promise named `sleep`.
  */
 async function record(lines: readonly string[], methods: readonly string[]) {
-  const { code, sites } = addProbes(lines.join('\n'), {
+  const { code, functions, sites } = addProbes(lines.join('\n'), {
     mappings: lines.map((_, line) => [[0, 0, line, 0]]),
     files: [{ file: 'own.ts', lines }],
   });
@@ -30,7 +31,7 @@ async function record(lines: readonly string[], methods: readonly string[]) {
     await Promise.all(methods.map((method) => world.invoke('n1', method, [])));
   });
   listenToProbes(undefined);
-  return { sites, turns: recorder.finish({}).turns };
+  return { functions, sites, turns: recorder.finish({}).turns };
 }
 
 const OTHER = 'function other() { return "v1"; }';
@@ -80,4 +81,24 @@ test('a line does not count the runs of its callback as its own', async () => {
     return site?.line === 3 ? [[site, visit] as const] : [];
   });
   expect(formatValues(visited)).toMatch(/; 2 times$/);
+});
+
+test.each([
+  [
+    'one call resumes and the next one starts',
+    'async function a() { await ask("g1"); await ask("g3"); }',
+  ],
+  ['two calls resume', 'async function a() { await Promise.all([ask("g1"), ask("g3")]); }'],
+])("a listing has only one call's values if %s", async (_, caller) => {
+  const lines = ['async function ask(to) {', 'const reply = await sleep.then(() => to);'];
+  const recording = await record(
+    [...lines, 'if (to.endsWith("1"))', 'return reply; }', caller],
+    ['a'],
+  );
+  const turn = recording.turns.at(-1);
+  const { calls } = listFunctionRuns(recording, turn).find(({ name }) => name === 'ask');
+  const listings = listFunctions(recording, { ...turn, effects: [] });
+  const shown = [...calls, ...listings.filter(({ name }) => name === 'ask')];
+  const groups = shown.map((one) => [...new Set(JSON.stringify(one).match(/g\d/g))]);
+  expect(groups.map((one) => one.length)).toEqual([1, 1, 1, 1]);
 });
