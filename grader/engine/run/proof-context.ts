@@ -46,7 +46,12 @@ export class ProofContext {
       context.push(toProof(cite(restart, 'restarts')));
     if (input && proof.length === 1 && at - input.at <= MAX_REACTION_TIME)
       context.push(toProof(cite(input, describeNodeInput(input, labels))));
-    return { ...violation, proof: [...context, ...proof].toSorted((a, b) => a.at - b.at) };
+    // A rule may have described the same event in the same words, while citing a probe.
+    const added = context.filter(
+      (row) =>
+        !proof.some((one) => one.at === row.at && one.node === node && one.text === row.text),
+    );
+    return { ...violation, proof: [...added, ...proof].toSorted((a, b) => a.at - b.at) };
   }
 }
 

@@ -56,7 +56,10 @@ function groupLines(group: readonly FailedCall[], { width, dim }: TerminalStyle)
   const count = sumCounts(group);
   const [from, to] = [group.map(({ node }) => node), group.map((one) => one.to)].map(formatNodes);
   const calls = count === 1 ? `"${text}"` : formatCount(count, `${method} call`);
-  const nodes = from === to ? `between ${from}` : `from ${from} to ${to}`;
+  const isToSelf = group.every((call) => call.node === call.to);
+  const self = group.every(({ node }) => node === last.node) ? 'itself' : 'themselves';
+  const isMutual = from === to && !isToSelf;
+  const nodes = isMutual ? `between ${from}` : `from ${from} to ${isToSelf ? self : to}`;
   const sent = count === 1 ? 'sent' : `last: "${text}"`;
   const line = location ? `, ${location.file}:${location.line} (${location.name})` : '';
   return [

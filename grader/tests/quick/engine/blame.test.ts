@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Script, TraceEvent } from '#harness';
-import { describePiece, findRemainingFaults } from '../../../engine/shrink/remaining-faults.ts';
+import { reliableLink, type Script, type TraceEvent } from '#harness';
+import { describeScriptFaults } from '../../../engine/shrink/remaining-faults.ts';
 import { ShrinkTrials } from '../../../engine/shrink/shrink-trials.ts';
 import { TraceTail } from '../../../engine/run/trace-tail.ts';
 import { isFaultEvent } from '../../../engine/shrink/scripted-faults.ts';
@@ -15,43 +15,52 @@ const STYLE = {
 };
 const datagram = 'c1>bank request m1 1';
 
+const way = { id: 1, from: 'c1', to: 'bank' };
+const SEND = { type: 'send', at: 1, id: 1, node: 'c1', to: 'bank', message: 'm1' };
+const HOLD = { ...way, type: 'hold', at: 1 };
+const release = (at) => ({ ...way, type: 'release', at });
+const deliver = (at, copy) => ({ type: 'deliver', at, id: 1, node: 'bank', from: 'c1', copy });
+
+const describeFaults = (script, events) =>
+  describeScriptFaults(
+    { steps: [], fates: [], network: reliableLink, ...script },
+    { events, datagramIds: new Map([[datagram, 1]]), describe: String },
+  );
+
 test.each([
-  [{ held: 'itself' }, 9, 'is held'],
-  [{ held: 'itself' }, 1, 'arrives without any delay'],
-  [{ held: 'copy' }, 1, 'arrives twice'],
-  [{ lost: 'blocked' }, 9, 'is lost'],
-  [{ lost: 'loss' }, 9, 'is lost'],
-])('a report and timeline agree on %j, released at %i ms', (fate, at, words) => {
-  const steps = [{ at, action: { do: 'release', datagram, copy: 0 } }];
-  const script = { steps, fates: [[datagram, fate]] } as unknown as Script;
-  const way = { id: 1, from: 'c1', to: 'bank' };
-  const events: TraceEvent[] = [
-    { ...way, type: 'hold', at: 1 },
-    { ...way, type: 'release', at },
-  ];
-  const found = findRemainingFaults({ script, runsWithoutFault: [] }, { events, describe: String });
-  const left = found.flatMap(({ kind, fault }) => (kind === 'network' ? [] : { kind, fault }));
-  const shrunkRun = {
-    runs: 1,
-    faultyMessages: [1],
-    end: 'minimal',
-    run: {},
-    eventCount: 2,
-    tail: events,
-    faults: { left },
-  };
-  const failure = { places: [], violation: {}, shrunkRun } as unknown as FailureDetails;
-  expect(faultLines(failure, {}, STYLE)).toEqual([
+  [{ held: 'itself' }, 'is held', [HOLD, release(9), deliver(9, 0)]],
+  [{ held: 'itself' }, 'arrives without any delay', [HOLD, release(1), deliver(1, 0)]],
+  [{ held: 'copy' }, 'arrives twice', [HOLD, deliver(2, 0), release(9), deliver(9, 2)]],
+  [{ again: 5 }, 'arrives twice', [deliver(2, 0), deliver(6, 1)]],
+  [{ lost: 'blocked' }, 'is lost', [{ ...way, type: 'drop', at: 1, why: 'blocked' }]],
+])('with or without a script, a report says that %j %s', (fate, words, events) => {
+  const scriptFaults = describeFaults({ fates: [[datagram, fate]] }, events);
+  const trace = { tail: [SEND, ...events], eventCount: 1 };
+  expect(faultLines({ violation: {}, trace, scriptFaults }, {}, STYLE)).toEqual([
     `  Injected fault: request m1 from c1 to bank ${words}.`,
+  ]);
+  expect(faultLines({ violation: {}, trace }, {}, STYLE)).toEqual([
+    expect.stringContaining(`Injected fault: "m1" from c1 to bank ${words}, at `),
   ]);
 });
 
-test('a blocked link names its nodes, and a scripted message is not called a fault', () => {
-  const fault = { kind: 'block', match: { from: ['n2', 'n3'], method: 'RequestVote' } } as const;
-  const piece = { kind: 'fault', step: 0, nth: 0, fault } as const;
-  const text = describePiece(piece, { steps: [] } as never, { events: [], describe: String });
-  expect(text).toBe('block RequestVote from n2 and n3, at 0 ms');
-  const shrunkRun = { runs: 1, faults: { left: [{ kind: 'forged', fault: 'm1' }] } };
+test("a duplicate that hasn't arrived when the run ends isn't listed", () => {
+  const fates = [[datagram, { held: 'copy' }]];
+  expect(describeFaults({ fates }, [HOLD, deliver(2, 0)])).toEqual([undefined]);
+});
+
+test('a fault has the time at which it began in the replay, and is omitted if it never did', () => {
+  const fault = { kind: 'block', match: { from: ['n2', 'n3'], method: 'RequestVote' } };
+  const steps = ['s1', 's2'].map((id) => ({ at: 700, action: { do: 'begin', id, fault } }));
+  const begin = { type: 'fault', at: 614, id: 's1', phase: 'begin', text: 'block RequestVote' };
+  expect(describeFaults({ steps }, [begin])).toEqual([
+    { kind: 'block', fault: 'block RequestVote from n2 and n3, at 614 ms' },
+    undefined,
+  ]);
+});
+
+test('a scripted message is not called a fault', () => {
+  const shrunkRun = { scriptFaults: [{ kind: 'forged', fault: 'm1' }] };
   const failure = { violation: {}, shrunkRun } as unknown as FailureDetails;
   expect(faultLines(failure, {}, STYLE)).toEqual(['  Scripted message: m1.']);
 });
@@ -75,6 +84,8 @@ test("a run that wasn't shrunk lists the faults in its trace, and says if it's p
     '    - crash bank, at 5 ms',
   ]);
   expect(list(900)[0]).toBe('  Injected faults include:');
+  tail.splice(0, 2);
+  expect(list(900)).toEqual(['  Injected faults include: crash bank, at 5 ms.']);
 });
 
 test('a folded timeline merges a broadcast into one row, except for its faults', () => {

@@ -66,12 +66,13 @@ describe.each(banks.filter(({ tried }) => tried.length > 0))('$id', ({ lab, trie
     const { kit, program, story } = found;
     const { script, rules, options, faults } = story;
     counts.mutants++;
+    const indexes = story.scriptFaults.flatMap((fault, i) => (fault ? i : []));
     if (mutant.name === 'a17-one-name-a-node') expect(faults.left).toEqual([]);
     for (const [i, { fault, isUntested, ruleWithoutIt }] of faults.left.entries()) {
       const other = ruleWithoutIt === story.run.violation?.rule ? 'sameRule' : 'otherRule';
       counts[isUntested ? 'untested' : ruleWithoutIt ? other : 'blamed']++;
       if (isUntested || ruleWithoutIt) continue;
-      const rest = removePieces(script, listScriptFaults(script).slice(i, i + 1));
+      const rest = removePieces(script, listScriptFaults(script).slice(indexes[i], indexes[i] + 1));
       const longer = { ...rest, until: 3 * story.run.at + 90_000 };
       const run = await runScript({ kit, program, script: longer, rules, options });
       expect(run.violation, fault).toBeUndefined();

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { loadProgram } from '../../../../labs/run-scenario.ts';
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
 import { mutantFolder } from '../../../../engine/paths.ts';
-import { findRemainingFaults } from '../../../../engine/shrink/remaining-faults.ts';
+import { listScriptFaults } from '../../../../engine/shrink/script-pieces.ts';
 import { shrinkScript } from '../../../../engine/shrink/shrink.ts';
 import type { RunScript } from '../../../../engine/shrink/shrink-trials.ts';
 import { describeSwarms, shorteningOf } from './swarms.ts';
@@ -23,11 +23,10 @@ test('the same failure shrinks to the same story', async () => {
 
 test('each remaining fault is tested for blame', async () => {
   const { short } = await shorten('1c-storm', await mutant('c2-books-then-memory'));
-  const all = findRemainingFaults(short, { events: [], describe: () => '' });
-  expect(all.map(({ ruleWithoutIt }) => ruleWithoutIt)).toEqual(all.map(() => undefined));
-  expect(all.filter(({ isUntested }) => isUntested)).toEqual([]);
-  const crashes = all.filter(({ kind }) => kind === 'crash').map(({ fault }) => fault);
-  expect(crashes).toEqual([expect.stringMatching(/^crash bank, at \d+(\.\d+)? ms$/)]);
+  const faults = listScriptFaults(short.script);
+  expect(short.runsWithoutFault.map((run) => run && run.verdict)).toEqual(faults.map(() => 'pass'));
+  const crashes = faults.filter((piece) => piece.fault?.kind === 'crash');
+  expect(crashes.map(({ fault }) => fault.node)).toEqual(['bank']);
 });
 
 test("a violation of a whole-run rule isn't shrunk", async () => {

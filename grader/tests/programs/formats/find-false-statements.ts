@@ -1,0 +1,149 @@
+/**
+ * Compares what a report says with the replay of its saved failure. It reads the report's wording
+ * on purpose, and shares no code with the functions that describe faults and choose excerpts.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { formatValues } from '../../../engine/recording/turn-listing.ts';
+import { shownRun } from '../../../engine/run/shown-run.ts';
+import { faultLines } from '../../../formats/text/fault-lines.ts';
+import { createStyle } from '../../../formats/text/terminal-style.ts';
+
+const STYLE = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
+/** A report may round a time to a whole number of milliseconds. */
+const isSameTime = (a, b) => Math.abs(a - b) < 0.0011 || Math.round(a) === b;
+const listTimes = (text) =>
+  [...text.replaceAll(/"[^"]*"/g, '').matchAll(/\b(?:at|since) (\d+(?:\.\d+)?) ms/g)].map(
+    ([, ms]) => Number(ms),
+  );
+
+function checkRows({ proof, at: end }, events) {
+  return proof.flatMap((row, i) => {
+    const label = `the row "${row.at} ${row.node} ${row.text}"`;
+    const [type] = JSON.parse(row.event ?? '[]');
+    const own = events.filter(
+      (event) => event.at === row.at && (!type || (event.type === type && event.node === row.node)),
+    );
+    if (row.at > end || (own.length === 0 && (type || row.at !== end)))
+      return `${label} has no event`;
+    // Two rows may read alike only if they cite two events of one type.
+    const twin = proof
+      .slice(0, i)
+      .find(({ at, node, text }) => at === row.at && node === row.node && text === row.text);
+    const areTwoEvents = type && twin?.event?.startsWith(`["${type}"`) && own.length > 1;
+    return twin && !areTwoEvents ? `${label} appears twice` : [];
+  });
+}
+
+function checkTimes({ text, proof, at: end }, events) {
+  return [text, ...proof.map((row) => row.text)].flatMap((one) =>
+    listTimes(one)
+      .filter((ms) => !isSameTime(end, ms) && !events.some(({ at }) => isSameTime(at, ms)))
+      .map((ms) => `nothing happens at ${ms} ms: ${one}`),
+  );
+}
+
+function checkCalm({ text, proof }, events) {
+  const down = new Set();
+  for (const { type, node } of events)
+    if (type === 'crash') down.add(node);
+    else if (type === 'start') down.delete(node);
+  const claim = [text, ...proof.map((row) => row.text)].find((one) =>
+    /no faults?\b(?! affects)|without faults|fault-free/i.test(one),
+  );
+  return claim && down.size > 0 ? [`${[...down].join()} is down: ${claim}`] : [];
+}
+
+const MESSAGE_FAULTS = {
+  lost: ({ type }) => type === 'drop',
+  held: ({ type }) => type === 'hold',
+  quick: ({ type }) => type === 'release',
+  altered: ({ type }) => type === 'tamper',
+  late: ({ type }) => type === 'send',
+  again: ({ type, copy }) => type === 'deliver' && copy > 0,
+};
+
+/** Matches each fault with an event of its own. */
+function checkFaults(faults, events) {
+  const unused = new Set(events);
+  return faults.flatMap(({ kind, fault }) => {
+    if (kind === 'network') return [];
+    const [, time] = /, at ([\d.]+) ms$/.exec(fault) ?? [];
+    const isOnLink = ({ type, from, node, to }) =>
+      fault.includes(
+        ` from ${type === 'send' ? node : from} to ${type === 'deliver' ? node : to} `,
+      );
+    const shows = (event) => {
+      if (time === undefined) return MESSAGE_FAULTS[kind](event) && isOnLink(event);
+      const isStart = event.type === 'fault' && event.phase === 'begin';
+      const isFault = isStart ? fault.startsWith(event.text) : event.forged;
+      return isFault && isSameTime(event.at, Number(time));
+    };
+    const event = events.find((one) => shows(one) && (kind === 'late' || unused.has(one)));
+    if (kind !== 'late') unused.delete(event);
+    return event ? [] : `the fault "${fault}" doesn't occur`;
+  });
+}
+
+/** Whether some call in the turn had these arguments and these values. */
+function isOneCall({ parameters, lines }, funcIndex, { visits }, { sites }) {
+  const own = visits.filter(({ site }) => sites[site].funcIndex === funcIndex);
+  return [...new Set(own.map(({ call }) => call))].some((id) => {
+    const ofCall = own.filter(({ call }) => call === id).map((one) => [sites[one.site], one]);
+    const hasArgument = ({ name, values }) =>
+      ofCall.some(
+        ([{ kind, label }, visit]) =>
+          kind === 'parameter' &&
+          label === name &&
+          values.every((value) => visit.values.includes(value)),
+      );
+    const inBody = ofCall.filter(([{ kind }]) => kind !== 'parameter' && kind !== 'enter');
+    const hasValues = ({ line, values }) =>
+      values === formatValues(inBody.filter(([site]) => site.line === line));
+    return parameters.every(hasArgument) && lines.every(hasValues);
+  });
+}
+
+function checkExcerpts(excerpts, recording) {
+  return excerpts.flatMap(({ node, at, main, helpers }) => {
+    const turns = recording.turns.filter((turn) => turn.node === node && turn.at === at);
+    return [main ?? [], helpers]
+      .flat()
+      .flatMap(({ name, funcIndex, calls }) =>
+        calls.every((call) => turns.some((turn) => isOneCall(call, funcIndex, turn, recording)))
+          ? []
+          : `the excerpt of ${name} at ${at} ms mixes calls`,
+      );
+  });
+}
+
+/**
+ * @param graded the `failure` of a grade, with its shrunk run and its excerpts
+ * @param replayed the `failure` of the replay, whose trace has every event
+ * @param recording the recording that the excerpts came from
+ */
+export function findFalseStatements(graded, replayed, recording, labels) {
+  const { violation } = shownRun(graded);
+  const { tail: events, eventCount } = replayed.trace;
+  const [said, repeated] = [graded, replayed].map((one) => faultLines(one, labels, STYLE).join());
+  const differences = [
+    ...(isDeepStrictEqual(violation, replayed.violation)
+      ? []
+      : ['the replay has another violation']),
+    ...(said === repeated ? [] : [`grade says "${said}", but replay says "${repeated}"`]),
+    ...(recording ? checkExcerpts(graded.code, recording) : []),
+  ];
+  if (events.length < eventCount) return differences;
+  const { scriptFaults, faults } = graded.shrunkRun;
+  const isSent = ({ node, at }) => events.some((event) => event.node === node && event.at === at);
+  return [
+    ...differences,
+    ...checkRows(violation, events),
+    ...checkTimes(violation, events),
+    ...checkCalm(violation, events),
+    ...checkFaults(scriptFaults.filter(Boolean), events),
+    ...checkFaults(faults.left, events),
+    ...(graded.failedCalls ?? []).flatMap((call) =>
+      isSent(call) ? [] : `"${call.text}" isn't sent at ${call.at} ms`,
+    ),
+  ];
+}

@@ -1,0 +1,60 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { finishGrade, grade } from '../../../engine/grade.ts';
+import { createReplayTask } from '../../../engine/host/recheck-failures.ts';
+import { loadMutants } from '../../../engine/programs/implementations.ts';
+import { openSubmission } from '../../../engine/programs/submission.ts';
+import { withEvidence } from '../../../engine/recording/add-evidence.ts';
+import { recordExecution } from '../../../engine/recording/record-execution.ts';
+import { judgeReplay } from '../../../engine/replay.ts';
+import { parseStoredFailure, serializeSavedFailure } from '../../../engine/saved/failure-format.ts';
+import { createSavedFailure } from '../../../engine/saved/saved-failures.ts';
+import { shrinkFailures } from '../../../engine/shrink/shrink-failures.ts';
+import { loadKit } from '../../../labs/run-scenario.ts';
+import { openKeepingHost } from '../../support/open-one-host.ts';
+import { TESTED_LABS } from '../../support/tested-labs.ts';
+import { findFalseStatements } from './find-false-statements.ts';
+
+/** CI checks a sample of the mutants. REPORT_STRIDE=1 checks them all, in about half an hour. */
+const STRIDE = Number(process.env.REPORT_STRIDE ?? 60);
+/** Mutants and scenarios whose reports have the situations that are easiest to misdescribe. */
+const ALWAYS = {
+  'b3-only-the-last-number': '4b-ghost', // A held copy.
+  'e1-no-journal': '2e-restart-in-reduces', // A rule that cites a restart.
+};
+const MAX_EVENTS = 40_000;
+
+const banks = await Promise.all(
+  TESTED_LABS.map(async (lab) => ({
+    lab,
+    id: lab.id,
+    mutants: (await loadMutants(lab)).filter(({ name }, i) => i % STRIDE === 0 || name in ALWAYS),
+  })),
+);
+
+describe.each(banks)('$id', ({ lab, mutants }) => {
+  let pool;
+  beforeAll(async () => void (pool = await openKeepingHost(lab)));
+  afterAll(() => pool.workers.end());
+
+  test.each(mutants)('the report of $name is true', async ({ name, entry, declaration }) => {
+    const [kit, only] = [await loadKit(lab.id), ALWAYS[name] ?? declaration.killers[0]];
+    const program = (await openSubmission(lab, entry)).forScenario(only);
+    const runner = pool.runner ?? pool.workers;
+    const { rows } = await finishGrade(grade({ target: { lab }, entry, only }, pool));
+    const shrink = (_, task) => runner.run(program, task);
+    const [row] = await shrinkFailures(rows, pool.suite, kit, shrink, () => {});
+    expect(row.verdict).not.toBe('pass');
+    const created = createSavedFailure(row, { lab, entry });
+    if (!created) return; // A hang or a flood isn't saved.
+    const { script, rules, options, run } = row.failure.shrunkRun;
+    const rerun = { script, rules, options };
+    const recording = await recordExecution(runner, program, rerun, run, 'proof');
+    const saved = parseStoredFailure(JSON.stringify(serializeSavedFailure(created)), [lab]);
+    let outcome = await pool.workers.run(program, createReplayTask(saved, MAX_EVENTS));
+    // A trace of large messages may exceed the size limit. Then compare only the descriptions.
+    if (outcome.kind !== 'result') outcome = await runner.run(program, createReplayTask(saved, 9));
+    const replayed = judgeReplay(saved, lab, outcome, program).failure;
+    const graded = withEvidence(row, recording).failure;
+    expect(findFalseStatements(graded, replayed, recording, kit.labels)).toEqual([]);
+  });
+});
