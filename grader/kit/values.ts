@@ -1,5 +1,5 @@
 /** Helpers for comparing plain data and formatting it in messages. */
-import { canonical, type NodeId, type Plain, type TraceEvent } from '#harness';
+import { canonical, type EventOf, type NodeId, type Plain, type TraceEvent } from '#harness';
 import type { Evidence } from './monitor.ts';
 
 export { isFields, type Fields } from '#harness';
@@ -67,3 +67,7 @@ export function median(values: readonly number[]): number {
   const [low, high] = [sorted[half - 1] ?? 0, sorted[half] ?? 0];
   return sorted.length % 2 === 1 ? high : (low + high) / 2;
 }
+
+/** Formats a call's result. In the trace, `undefined` has been replaced by null. */
+export const formatResult = ({ value, isVoid }: EventOf<'return'>): string =>
+  isVoid ? 'undefined' : toText(value);

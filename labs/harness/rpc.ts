@@ -1,6 +1,8 @@
 import { deferred } from './deferred.ts';
 import { MAX_RPC, type Millis, type Net, type NodeId, type Plain, type Rpc } from './env.ts';
 import { whenSettled } from './world/untrusted-promise.ts';
+import { describeMisuse } from './world/env-arguments.ts';
+import { NotPlainError } from './data/not-plain-error.ts';
 import { pack } from './data/plain.ts';
 
 /** The default RPC timeout, which models a TCP connection to an unresponsive peer. */
@@ -20,6 +22,22 @@ export type RpcMessage =
     };
 
 type Handler = (args: unknown, from: NodeId) => unknown;
+
+const NEEDS_ARGUMENTS =
+  'env.rpc.call expects arguments after the method name. If it has none, pass null.';
+
+/**
+ * Returns a handler that throws an error about `value`. A wrong handler is harmless until a request
+ * arrives, but the error is created now so that its stack trace has the line that registered it.
+ */
+function createFailingHandler(value: unknown): Handler {
+  const error = new TypeError(
+    describeMisuse('rpc.handle', 'a function after the method name', value),
+  );
+  return () => {
+    throw error;
+  };
+}
 
 export function isRpcMessage(message: unknown): boolean {
   const kind = (message as RpcMessage | null)?.kind;
@@ -86,6 +104,10 @@ class Endpoint {
 
   call(to: NodeId, method: string, args: unknown, timeout: Millis): Promise<unknown> {
     this.#listen();
+    // These calls would fail below anyway, with a message about data that isn't plain.
+    if (typeof method !== 'string' && (method === undefined || args === undefined))
+      throw new TypeError(describeMisuse('rpc.call', 'a method name after the node ID', method));
+    if (args === undefined) throw new NotPlainError(`${method}.args`, 'undefined', NEEDS_ARGUMENTS);
     const { value } = pack(args, `${method}.args`, MAX_RPC);
     const call = this.#host.nextCallNumber();
     const { promise, resolve } = deferred<unknown>();
@@ -107,7 +129,8 @@ class Endpoint {
 
   handle(method: string, handler: Handler): void {
     this.#listen();
-    this.#handlers.set(method, handler);
+    const isWrong = Boolean(handler) && typeof handler !== 'function';
+    this.#handlers.set(method, isWrong ? createFailingHandler(handler) : handler);
   }
 }
 

@@ -12,6 +12,7 @@ function selectHashedFields(event: TraceEvent, fault: FaultKind | undefined): ob
   // line numbers in the stack can change too.
   if (event.type === 'bug') return { ...event, where: undefined, error: event.error.name };
   if (event.type === 'invoke') return { ...event, waitsSince: undefined };
+  if (event.type === 'return') return { ...event, isVoid: undefined };
   // Omit `think`, a scenario option that Lab 1 reports in its probe events.
   if (event.type === 'probe' && Object.hasOwn(Object(event.data) as object, 'think'))
     return { ...event, data: { ...(event.data as object), think: undefined } };

@@ -233,8 +233,10 @@ export function describeAction(event: TraceEvent, labels: TimelineLabels, before
       return `save torn: ${event.kept ? 'all' : 'nothing'} of ${formatCellNames(event.cells)} kept`;
     case 'invoke':
       return `asked #${event.call}: ${describeCall(event.method, event.args)}`;
-    case 'return':
-      return `answers #${event.call}: ${describeAnswer(event.method, event.value)}`;
+    case 'return': {
+      const answer = describeAnswer(event.method, event.value);
+      return `answers #${event.call}: ${event.isVoid && answer === 'null' ? 'undefined' : answer}`;
+    }
     default:
       return describeTextEvent(event, labels);
   }

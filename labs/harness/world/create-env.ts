@@ -1,6 +1,7 @@
 import { deferred } from '../deferred.ts';
 import type { Disk, Env, Millis, Net, NodeId, Plain } from '../env.ts';
 import {
+  describeMisuse,
   MAX_LINE_LENGTH,
   packCells,
   packDatagram,
@@ -35,21 +36,23 @@ export type EnvHost = Omit<RpcHost, 'send' | 'receive' | 'reportUnhandled'> & {
 };
 
 /** Validates a duration. As in `setTimeout`, a negative duration counts as 0. */
-const readMillis = (name: string, ms: unknown): Millis => {
+const readMillis = (name: string, ms: unknown, what = 'a number of milliseconds'): Millis => {
   if (typeof ms !== 'number' || Number.isNaN(ms))
-    throw new RangeError(`env.${name} expects a number of milliseconds, but got ${String(ms)}`);
+    throw new RangeError(describeMisuse(name, what, ms));
   return Math.max(0, ms);
 };
 
-function createNet(host: EnvHost, check: (message: unknown) => PackedValue): Net {
+/** @param sender the function to name in errors */
+function createNet(host: EnvHost, sender: string, check: (message: unknown) => PackedValue): Net {
   return Object.freeze({
     send: (to: NodeId, message: unknown): void => {
       if (typeof to !== 'string')
-        throw new TypeError(`env.net.send expects a node ID (a string), but got ${typeof to}`);
+        throw new TypeError(describeMisuse(sender, 'a node ID as its first argument', to));
       host.send(to, check(message));
     },
     receive: (receiver: Receiver): void => {
-      if (typeof receiver !== 'function') throw new TypeError('env.net.receive expects a function');
+      if (typeof receiver !== 'function')
+        throw new TypeError(describeMisuse('net.receive', 'a function', receiver));
       // Hide RPC messages, whose global call IDs would leak information about other nodes.
       host.addReceiver((message, from) =>
         isRpcMessage(message) ? undefined : receiver(message, from),
@@ -65,19 +68,33 @@ function createDisk(host: EnvHost): Disk<Cells> {
   });
 }
 
+/** A wrong call fails the run like a task that throws, so the caller can't catch the error. */
+function spawn(host: EnvHost, name: unknown, task: () => Promise<void>): void {
+  if (typeof task === 'function')
+    return host.runGuarded(`task ${String(name).slice(0, 100)}`, task);
+  const example = "as in env.spawn('timer', () => loop())";
+  const error = new TypeError(
+    typeof name === 'string'
+      ? describeMisuse('spawn', `a function after the name, ${example}`, task)
+      : describeMisuse('spawn', `a name first, ${example}`, name),
+  );
+  host.runGuarded('env.spawn', () => {
+    throw error;
+  });
+}
+
 /** Creates a node's `Env`. It is frozen so that untrusted code can't use it to share state. */
 export function createEnv(host: EnvHost): Env<never, never> {
-  const schedule = (ms: Millis, act: () => void): void =>
-    host.schedule(readMillis('sleep', ms), act);
   const wait = (begin: (resolve: () => void) => void): Promise<void> => {
     const { promise, resolve } = deferred<void>();
     begin(resolve);
     return promise;
   };
   const rpc = createRpc({
-    send: createNet(host, packMessage).send,
+    send: createNet(host, 'rpc.call', packMessage).send,
     receive: (receiver) => host.addReceiver(receiver),
-    schedule,
+    schedule: (ms, act) =>
+      host.schedule(readMillis('rpc.call', ms, 'a timeout in milliseconds'), act),
     runGuarded: (where, body) => host.runGuarded(where, body),
     nextCallNumber: () => host.nextCallNumber(),
     onCallOpened: (call) => host.onCallOpened(call),
@@ -90,19 +107,18 @@ export function createEnv(host: EnvHost): Env<never, never> {
     now: (): Millis => host.now(),
     sleep: (ms: Millis) =>
       wait((resolve) => {
-        schedule(ms, resolve);
+        host.schedule(readMillis('sleep', ms), resolve);
         host.onSleep?.(Math.max(0, ms));
       }),
     random: (): number => host.random(),
-    spawn: (name: string, task: () => Promise<void>): void =>
-      host.runGuarded(`task ${String(name).slice(0, 100)}`, task),
+    spawn: (name: string, task: () => Promise<void>): void => spawn(host, name, task),
     trace: (event: string, details?: object): void => {
       const copy = details === undefined ? undefined : packDetails(details);
       // Convert to a string now, so that a custom `toString` can't run later.
       host.say(cutText(String(event), MAX_LINE_LENGTH), copy);
     },
     work: (ms: Millis) => wait((resolve) => host.work(readMillis('work', ms), resolve)),
-    net: createNet(host, packDatagram),
+    net: createNet(host, 'net.send', packDatagram),
     rpc,
     disk: createDisk(host),
   }) as unknown as Env<never, never>;

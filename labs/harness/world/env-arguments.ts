@@ -4,6 +4,19 @@ import { formatValue } from '../data/format-value.ts';
 import { NotPlainError } from '../data/not-plain-error.ts';
 import { pack, type PackedValue } from '../data/plain.ts';
 
+/** Describes an argument without running any of its code. */
+function describeArgument(value: unknown): string {
+  if (typeof value === 'string') return `the string ${formatValue(value, 40)}`;
+  if (typeof value === 'function') return 'a function';
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (value instanceof Promise) return 'a promise';
+  return Array.isArray(value) ? 'an array' : 'an object';
+}
+
+/** Formats the message for a wrong argument. `name` is the function, such as `net.send`. */
+export const describeMisuse = (name: string, expected: string, value: unknown): string =>
+  `env.${name} expects ${expected}, but got ${describeArgument(value)}`;
+
 /** Validates a datagram when it is sent, so that errors point to the line that sent it. */
 export const packDatagram = (message: unknown): PackedValue =>
   pack(message, 'message', MAX_DATAGRAM);
@@ -34,7 +47,9 @@ export type PackedCells = readonly (readonly [cell: string, packed: PackedValue 
 /** Validates a save's *cells* (keys on disk) before any is written. `undefined` deletes a cell. */
 export function packCells(cells: object): PackedCells {
   if (typeof cells !== 'object' || cells === null)
-    throw new TypeError('env.disk.save expects an object that maps cell names to values');
+    throw new TypeError(
+      describeMisuse('disk.save', 'an object that maps cell names to values', cells),
+    );
   return Object.getOwnPropertyNames(cells).map((cell) => {
     const field = Object.getOwnPropertyDescriptor(cells, cell) ?? {};
     if (!('value' in field)) throw new NotPlainError(`cell ${cell}`, 'a getter');

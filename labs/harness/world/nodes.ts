@@ -146,7 +146,13 @@ export class Nodes {
       life.processor.whenIdle(() => {
         core.digest.add(call ^ 0x7e7);
         core.digest.add(hash);
-        core.emit({ at: core.now(), type: 'return', node, life: number, call, method, value });
+        const returned = {
+          call,
+          method,
+          value,
+          ...(result === undefined && { isVoid: true as const }),
+        };
+        core.emit({ at: core.now(), type: 'return', node, life: number, ...returned });
         runner.runEvent(() => resolve(value));
       });
     };

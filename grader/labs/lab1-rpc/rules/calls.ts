@@ -1,7 +1,7 @@
 /** Types for calls, requests and replies. Each keeps its trace event for use in failure reports. */
 import type { EventOf, MessageId, Millis, NodeId, Plain } from '#harness';
 import type { Evidence } from '../../../kit/monitor.ts';
-import { cite, toText } from '../../../kit/values.ts';
+import { cite, formatResult } from '../../../kit/values.ts';
 
 /**
  * An application's call, identified by its memo. An ordinary call ends when its node crashes, but
@@ -108,4 +108,4 @@ export const citeRequest = ({ event, id, method, memo, to }: Request): Evidence 
   cite(event, `sends ${method} ${memo} to ${to} with ID ${id}`);
 
 export const citeReturn = ({ memo }: Call, event: EventOf<'return'>): Evidence =>
-  cite(event, `${memo} returns ${toText(event.value)}`);
+  cite(event, `${memo} returns ${formatResult(event)}`);

@@ -62,7 +62,8 @@ export class AnswerRules implements Monitor {
       const rows = calls.flatMap(proveCall).toSorted((a, b) => a.at - b.at);
       this.#context.report(rule, node, text, rows);
     };
-    const said = (): string => `${describeCall(method, args)} on ${node} returned ${quote(value)}`;
+    const result = (): string => (call.answered?.isVoid ? 'undefined' : quote(value));
+    const said = (): string => `${describeCall(method, args)} on ${node} returned ${result()}`;
     if (typeof value !== 'string' && (value !== null || method === 'propose'))
       return fail('nothing-invented', `${said()}, but ${EXPECTED[method]}.`, [call]);
     if (value !== null && !history.some(({ asked }) => findWritten(asked) === value))

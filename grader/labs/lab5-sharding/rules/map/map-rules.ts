@@ -2,7 +2,7 @@
 import type { EventOf, Plain } from '#harness';
 import type { Change, Config } from '../../../../../labs/lab5-sharding/types.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
-import { cite, isDeepEqual, toText } from '../../../../kit/values.ts';
+import { cite, formatResult, isDeepEqual } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { formatChange } from '../../story/labels.ts';
 import { isConfig, isOwners, parseConfig, type ConfigWrite } from '../../story/map-tracker.ts';
@@ -49,7 +49,7 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
     const isBalancing = method === 'balanced';
     if (!(isBalancing ? isOwners(value) : isConfig(value))) {
       const text = `${method} should return ${isBalancing ? OWNERS_FORM : CONFIG_FORM}.`;
-      const row = cite(returned, `${method} returns ${toText(value)}`);
+      const row = cite(returned, `${method} returns ${formatResult(returned)}`);
       return this.report('shards-have-owners', node, text, [row]);
     }
     const said = cite(returned, `${method} returns ${describeMap(value)}`);
