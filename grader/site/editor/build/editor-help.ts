@@ -8,13 +8,14 @@ const KEYS: readonly (readonly [keys: readonly string[], does: string])[] = [
   [['Ctrl+Shift+Enter'], 'Grade the current part'],
   [['Ctrl+Alt+Enter'], 'Grade the whole lab'],
   [['Ctrl+.'], 'Stop grading'],
-  [['Tab'], 'Move focus out of the code (if “Tab indents” is on, press Esc first)'],
-  [['Ctrl+]', 'Ctrl+['], 'Indent or outdent'],
+  [['Tab', 'Shift+Tab'], 'Indent or outdent. To move focus out of the code, press Esc first'],
+  [['Ctrl+]', 'Ctrl+['], 'Indent or outdent, even if “Tab indents” is off'],
   [['Ctrl+/'], 'Comment or uncomment lines'],
   [['Ctrl+Space'], 'Autocomplete a name and add its import'],
   [['F12', 'Ctrl+click'], 'Go to definition'],
   [['F8', 'Ctrl+Shift+M'], 'Go to the next type error, or list all type errors'],
   [['Ctrl+F'], 'Find and replace'],
+  [['Alt+Enter'], 'Press a button that replaces or deletes code, such as “Reset to skeleton”'],
 ];
 
 const renderKeys = ([keys, does]: (typeof KEYS)[number]): Html =>

@@ -112,9 +112,8 @@ const WRITING = html`<section id="writing" aria-label="Your code">
     <button type="button" class="inline" id="reset">Reset to skeleton</button>
     <span class="room"></span>
     <span id="types"></span>
-    <label title="When this is on, press Esc and then Tab to move focus out of the code">
-      <input type="checkbox" id="tab-indents" />Tab indents
-    </label>
+    <label><input type="checkbox" id="tab-indents" checked />Tab indents</label>
+    <span id="tab-help">Esc, then Tab, leaves the editor</span>
   </div>
 </section>`;
 

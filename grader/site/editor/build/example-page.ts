@@ -39,6 +39,7 @@ export const renderExample = (pages: readonly SitePage[]): PageBody => ({
           </div>
           <div class="controls">
             <button type="button" class="go" id="run">Run <kbd>Ctrl+Enter</kbd></button>
+            <small id="tab-help">Esc, then Tab, leaves the editor</small>
             <button type="button" id="restart">Start over</button>
           </div>
         </div>
@@ -50,6 +51,7 @@ export const renderExample = (pages: readonly SitePage[]): PageBody => ({
           <ul id="calls"></ul>
           <div class="result">
             <p id="verdict" role="status"></p>
+            <pre id="faulty" hidden></pre>
             <div id="onward" hidden>
               <p>
                 Next, write your own client for points. Careful: two clients on one machine would

@@ -22,4 +22,6 @@ export type ExampleRun = {
   readonly calls: readonly ExampleCall[];
   /** An error message, or undefined if the client is correct. */
   readonly problem: string | undefined;
+  /** The line that threw or couldn't be parsed. */
+  readonly source?: string | undefined;
 };

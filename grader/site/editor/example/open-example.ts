@@ -1,7 +1,9 @@
 /** The worked example's page. It runs the code in a worker, so an infinite loop can be stopped. */
+import { isolateHistory } from '@codemirror/commands';
 import { EditorView } from '@codemirror/view';
 import { createCodeSetup } from '../page/code-setup.ts';
 import { find, html, onClick } from '../page/elements.ts';
+import { guardButton } from '../page/guard-button.ts';
 import { SafeStorage } from '../work/safe-storage.ts';
 import { drawRun } from './draw-run.ts';
 import type { ExampleCall, ExampleRun } from './example-run.ts';
@@ -46,10 +48,12 @@ const createCall = ({ title, returned, hasOwnReply }: ExampleCall, index: number
     ),
   );
 
-function showRun({ arrows, calls, problem }: ExampleRun): void {
+function showRun({ arrows, calls, problem, source }: ExampleRun): void {
   find('picture').replaceChildren(...(arrows.length > 0 ? [drawRun(arrows)] : []));
   find('calls').replaceChildren(...calls.map(createCall));
   find('verdict').textContent = problem ?? 'Passed: each call returns its own reply.';
+  find('faulty').textContent = source ?? '';
+  find('faulty').hidden = !source;
   find('outcome').className = problem === undefined ? 'passed' : 'failed';
   find('onward').hidden = problem !== undefined;
 }
@@ -59,6 +63,7 @@ function showRun({ arrows, calls, problem }: ExampleRun): void {
  */
 function showWaiting(text: string): void {
   find('verdict').textContent = text;
+  find('faulty').hidden = true;
   find('outcome').className = 'old';
   find('onward').hidden = true;
 }
@@ -72,7 +77,7 @@ export function openExample(workerText: string): void {
     parent: find('code'),
     doc: storage.get(KEY) ?? original,
     extensions: [
-      createCodeSetup(() => false),
+      createCodeSetup(() => true),
       EditorView.contentAttributes.of({ 'aria-label': 'Client code' }),
       EditorView.updateListener.of(({ docChanged, state }) => {
         if (!docChanged) return;
@@ -94,9 +99,12 @@ export function openExample(workerText: string): void {
     find('verdict').parentElement?.scrollIntoView({ block: 'nearest' });
   });
   onClick('restart', () => {
-    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: original } });
+    const changes = { from: 0, to: view.state.doc.length, insert: original };
+    view.dispatch({ changes, annotations: isolateHistory.of('full') });
+    view.focus();
     return run();
   });
+  guardButton(find('restart'));
   const onKey = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();

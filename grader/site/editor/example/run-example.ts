@@ -6,10 +6,11 @@ import { network } from '../../../../labs/lab1-rpc/plays/network.ts';
 import { isMessage } from '../../../../labs/lab1-rpc/types.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import type { LabKit, NodeProgram, RunOutcome } from '../../../kit/lab-kit.ts';
+import { NO_THROW } from '../../../kit/monitor.ts';
 import type { Story } from '../../../kit/story.ts';
 import { kit } from '../../../labs/lab1-rpc/story/index.ts';
 import type { ExampleArrow, ExampleCall, ExampleRun } from './example-run.ts';
-import { setClientText } from './typed-client.ts';
+import { findTypedLine, setClientText } from './typed-client.ts';
 
 const TITLES = ['deposit 10 for alice', 'balance of bob'];
 const MAX_EVENTS = 2000;
@@ -87,16 +88,21 @@ function findProblem(outcome: RunOutcome, calls: readonly ExampleCall[]): string
 }
 
 export async function runExample(text: string): Promise<ExampleRun> {
+  const readLine = (line: string | undefined) => text.split('\n')[Number(line) - 1]?.trim();
   try {
     setClientText(text);
   } catch (error) {
     const { message } = error as Error;
-    const reason = message.replace(/ \((\d+):\d+\)$/, ' on line $1');
-    return { arrows: [], calls: [], problem: `Your code could not be parsed: ${reason}.` };
+    const [, reason = message, line] = /^(.*) \((\d+):\d+\)$/.exec(message) ?? [];
+    const problem = `Your code could not be parsed: ${reason}${line ? ` on line ${line}` : ''}.`;
+    return { arrows: [], calls: [], problem, source: readLine(line) };
   }
   const { outcome } = await runPlay(kit);
   // A violation stops the run early, so rerun without rules to get the late reply into the diagram.
   const { events } = await runPlay({ ...kit, rules: { rules: [], monitors: [] } });
   const described = describeRun(events);
-  return { ...described, problem: findProblem(outcome, described.calls) };
+  const problem = findProblem(outcome, described.calls);
+  const line = outcome.violation?.rule === NO_THROW ? findTypedLine(outcome.stack) : undefined;
+  if (line === undefined) return { ...described, problem };
+  return { ...described, problem: `On line ${line}, ${problem}`, source: readLine(line) };
 }

@@ -11,13 +11,15 @@ let evaluate: (names: object) => CreateClient;
 
 /** @throws SyntaxError */
 export function setClientText(text: string): void {
-  const code = stripTypes(text).replace(/^\s*export /gm, '');
-  // oxlint-disable-next-line no-new-func, no-implied-eval -- running this text is the exercise
-  evaluate = new Function(
-    'names',
-    `with (names) return (() => { 'use strict'; ${code}\nreturn createHastyClient; })();`,
-  ) as typeof evaluate;
+  const code = stripTypes(text).replace(/^[ \t]*export /gm, '');
+  const body = `with (names) return (() => { 'use strict'; ${code}\nreturn createHastyClient; })();`;
+  // oxlint-disable-next-line no-eval -- `new Function` would move each line down by two
+  evaluate = (0, eval)(`(names) => { ${body} }\n//# sourceURL=typed-client`) as typeof evaluate;
 }
+
+/** Returns the visitor's innermost line in a stack trace. WebKit's traces don't have it. */
+export const findTypedLine = (stack = ''): string | undefined =>
+  /\btyped-client:(\d+)/.exec(stack)?.[1];
 
 export const createHastyClient: CreateClient = (env) =>
   evaluate(Object.defineProperties({ deferred, isMessage }, createAmbientGlobals()))(env);

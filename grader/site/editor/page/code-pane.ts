@@ -1,3 +1,4 @@
+import { isolateHistory } from '@codemirror/commands';
 import { EditorState, type ChangeSpec, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { LineMark } from '../../../viewer/run/line-marks.ts';
@@ -100,7 +101,7 @@ export class CodePane {
     const [was, is] = [this.view.state.doc.toString(), this.#work.read(this.path)];
     if (is === undefined || was === is) return;
     this.#isFollowing = true;
-    this.view.dispatch({ changes: findChange(was, is) });
+    this.view.dispatch({ changes: findChange(was, is), annotations: isolateHistory.of('full') });
     this.#isFollowing = false;
   }
 

@@ -37,7 +37,13 @@ const COLOURS = HighlightStyle.define([
   { tag: tags.typeName, class: 't' },
 ]);
 
-/** @param isTabIndenting whether Tab indents, instead of moving the focus out of the editor */
+/** For this long after Esc, Tab moves the focus out of the editor. */
+const LEAVE_WITHIN_MS = 2000;
+
+/**
+ * The page needs an element `#tab-help` that says how to leave the editor.
+ * @param isTabIndenting whether Tab indents, instead of moving the focus out of the editor
+ */
 export const createCodeSetup = (isTabIndenting: () => boolean): Extension => [
   lineNumbers(),
   highlightActiveLine(),
@@ -53,7 +59,10 @@ export const createCodeSetup = (isTabIndenting: () => boolean): Extension => [
   StreamLanguage.define(typescript),
   syntaxHighlighting(COLOURS),
   EditorView.lineWrapping,
+  EditorView.contentAttributes.of({ 'aria-describedby': 'tab-help' }),
   keymap.of([
+    // CodeMirror does this itself, but not when Esc also clears a selection.
+    { key: 'Escape', run: (view) => (view.setTabFocusMode(LEAVE_WITHIN_MS), false) },
     { key: 'Tab', run: acceptCompletion },
     {
       key: 'Tab',

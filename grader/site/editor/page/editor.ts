@@ -43,7 +43,14 @@ export class Editor {
     this.#guide = new Guide(this.#place, this.#act);
     const [passingVersions, code] = [new PassingVersions(this.#storage), this.#code];
     const parts = { place: this.#place, storage: this.#storage, guide: this.#guide };
-    this.#results = new Results({ ...parts, work, passingVersions, code, act: this.#act });
+    this.#results = new Results({
+      ...parts,
+      work,
+      passingVersions,
+      code,
+      types: this.#types,
+      act: this.#act,
+    });
     const onRestore = (path = code.path): void => code.goTo(path);
     const showVersions = (): void => showEarlierVersions({ lab, work, passingVersions, onRestore });
     const transfer = new Transfer(lab, data.labs, work, showVersions);
@@ -105,7 +112,7 @@ export class Editor {
     addEventListener('keydown', onKey, true);
     for (const id of ['side', 'above']) listenToSplitter(find(id));
     for (const box of document.querySelectorAll<HTMLInputElement>('input[type=checkbox]')) {
-      box.checked = this.#recall(box.id) === 'true';
+      box.checked = (this.#recall(box.id) ?? String(box.defaultChecked)) === 'true';
       box.addEventListener('change', () => this.#remember(box.id, String(box.checked)));
     }
   }

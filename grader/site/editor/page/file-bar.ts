@@ -3,6 +3,8 @@ import { findNameProblem } from '../work/file-names.ts';
 import { folderOf, type Work } from '../work/work.ts';
 import type { CodePane } from './code-pane.ts';
 import { button, find, html, onClick, openDialog } from './elements.ts';
+import { guardButton } from './guard-button.ts';
+import { showNotice } from './notices.ts';
 
 /** The file tabs, and the controls for adding, renaming, deleting and resetting files. */
 export class FileBar {
@@ -22,7 +24,16 @@ export class FileBar {
     onClick('add', () => this.#askName('Add a file', (path) => work.write(path, '')));
     onClick('rename', () => this.#askName('Rename the file', (path) => this.#moveTo(path)));
     onClick('delete', () => work.remove(code.path));
-    onClick('reset', () => work.replace(code.path, work.findSkeleton(code.path) ?? ''));
+    onClick('reset', () => this.#reset());
+    for (const id of ['rename', 'delete', 'reset']) guardButton(find(id));
+  }
+
+  #reset(): void {
+    const { path, view } = this.#code;
+    this.#work.replace(path, this.#work.findSkeleton(path) ?? '');
+    view.focus();
+    const text = `${this.nameFile(path)} was reset to its skeleton. To undo this, press Ctrl+Z (⌘Z) or open “Earlier versions”.`;
+    showNotice('kept', { text });
   }
 
   /** Returns a display name: `client.ts` for this lab's file, `lab3-raft/log.ts` for another's. */

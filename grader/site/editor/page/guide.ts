@@ -9,6 +9,7 @@ import {
 import { STEP_STYLES } from '../text/step-styles.ts';
 import { listOldSteps } from '../work/passes.ts';
 import { button, createPiece, find, html, type Act } from './elements.ts';
+import { copyRequirements } from './step-requirements.ts';
 import { setStepUrl } from './step-url.ts';
 
 type Tab = 'step' | 'lab' | 'rules' | 'run';
@@ -88,6 +89,7 @@ export class Guide {
       ...(task ? [html('p', {}, ...task.childNodes)] : []),
       ...(claims.length > 0 ? [html('p', {}, html('b', {}, 'Faults to claim: '), faults)] : []),
       ...(done ? [html('p', {}, html('b', {}, 'You are done when '), ...done.childNodes)] : []),
+      ...(row ? [copyRequirements(row, step)] : []),
       this.#shownHints,
       this.#hint,
     );
@@ -99,6 +101,15 @@ export class Guide {
   setFailureHints(step: string, hints: readonly HTMLElement[]): void {
     if (step === this.step || this.#failure?.step === this.step) this.#closeHints();
     this.#failure = { step, hints };
+  }
+
+  /** Puts a hint before the others for the latest failure, and shows it if they are showing. */
+  addFirstHint(hint: HTMLDetailsElement): void {
+    if (!this.#failure) return;
+    this.#failure = { ...this.#failure, hints: [hint, ...this.#failure.hints] };
+    if (this.#failure.step !== this.step || !this.#shownHints.hasChildNodes()) return;
+    hint.open = true;
+    this.#shownHints.prepend(hint);
   }
 
   #closeHints(): void {

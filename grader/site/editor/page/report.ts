@@ -1,3 +1,7 @@
+import { MAX_SHOWN_ERRORS, type SourceError } from '../../../engine/base/source-error.ts';
+import { listInvolvedFunctions } from '../../../engine/recording/involved-functions.ts';
+import { formatCount } from '../../../formats/text/format-count.ts';
+import { HINT_TEXTS } from '../../../formats/text/hint-texts.ts';
 import { VERDICT_EXPLANATIONS } from '../../../formats/text/verdict-explanations.ts';
 import type { PageEvent, PageResult } from '../grading/page-grade.ts';
 import { splitReport, type ReportPiece, type ReportContext } from '../text/report-pieces.ts';
@@ -24,19 +28,69 @@ function createLine(pieces: readonly ReportPiece[], act: Act, linkWords: WordLin
   return line;
 }
 
-function createFailureHints(result: PageResult, place: ReportContext, act: Act): HTMLElement[] {
-  const ofRule = result.hints.map(({ title, lines }) => {
-    const rows = splitReport(lines, place).map((pieces) =>
-      createLine(pieces, act, (text) => [text]),
-    );
-    return html(
-      'details',
-      {},
-      html('summary', {}, title),
-      html('div', { class: 'lines' }, ...rows),
-    );
+/** Links to the functions that ran in the first failure, and to the run, which has their values. */
+function createCodeHint({ grade, failed, runs }: PageResult, act: Act): HTMLElement | undefined {
+  const { id: scenario = '', failure } =
+    grade.rows.find(({ id }) => id === failed[0]?.scenario) ?? {};
+  const functions = failure ? listInvolvedFunctions(failure) : [];
+  if (functions.length === 0) return undefined;
+  const links = functions.map(({ name, file, line }) => {
+    const text = name || `${file.split('/').at(-1)}:${line}`;
+    return createPiece({ text, action: { kind: 'code', path: file, line } }, act);
   });
-  return [...ofRule, createSimilarHint(result, place.lab) ?? []].flat();
+  const run = createPiece({ text: 'Show the run', action: { kind: 'run', scenario } }, act);
+  const advice = ' and select an event. The editor marks the lines that ran, with their values.';
+  return html(
+    'details',
+    {},
+    html('summary', {}, HINT_TEXTS.code[0]),
+    html(
+      'p',
+      {},
+      'This code ran in the failure: ',
+      ...links.flatMap((one, i) => [one, i < links.length - 1 ? ', ' : '.']),
+    ),
+    ...(failure?.recordings && runs[scenario] ? [html('p', {}, run, advice)] : []),
+  );
+}
+
+const createFailureHints = (result: PageResult, place: ReportContext, act: Act): HTMLElement[] =>
+  [createCodeHint(result, act), createSimilarHint(result, place.lab)].filter(
+    (one) => one !== undefined,
+  );
+
+function createTypeError(error: SourceError, act: Act): HTMLElement {
+  const { file, line, column, functionName, message, source } = error;
+  const text = `${file.split('/').at(-1)}:${line}`;
+  const link = createPiece({ text, action: { kind: 'code', path: file, line } }, act);
+  const inside = functionName === undefined ? '' : ` (inside ${functionName})`;
+  const [, word = '', after = ''] = /^([\w$#]+|.?)(.*)/.exec(source.slice(column - 1)) ?? [];
+  const code = [source.slice(0, column - 1).trimStart(), html('mark', {}, word), after];
+  return html(
+    'div',
+    { class: 'type-error' },
+    link,
+    `${inside}: ${message}`,
+    html('div', { class: 'lines' }, ...code),
+  );
+}
+
+/** Adds the graded program's type errors to the top of the report, and as the first hint. */
+export function showTypeErrors(
+  errors: readonly SourceError[],
+  { guide, act }: Parameters<typeof showReport>[1],
+): void {
+  const title = `${formatCount(errors.length, 'type error')}, which may explain the failure`;
+  const list = (): HTMLElement[] =>
+    errors.slice(0, MAX_SHOWN_ERRORS).map((error) => createTypeError(error, act));
+  const section = html(
+    'div',
+    { role: 'status' },
+    html('b', { class: 'red' }, `${title}:`),
+    ...list(),
+  );
+  find('report').querySelector('.offers')?.after(section);
+  guide.addFirstHint(html('details', {}, html('summary', {}, title), ...list()));
 }
 
 /** Creates the buttons for investigating the first failure. */

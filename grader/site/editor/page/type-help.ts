@@ -9,6 +9,8 @@ import {
 import { linter, lintGutter, type Diagnostic } from '@codemirror/lint';
 import { StateEffect, type Extension } from '@codemirror/state';
 import { EditorView, hoverTooltip, keymap, type Tooltip } from '@codemirror/view';
+import type { SourceError } from '../../../engine/base/source-error.ts';
+import { toTypeErrors } from '../../../engine/programs/type-diagnostics.ts';
 import type { Files } from '../editor-data.ts';
 import type { QueryResults, TypeQuery, Suggestion } from '../types/type-queries.ts';
 import { find, html, loadScript, openDialog } from './elements.ts';
@@ -39,6 +41,14 @@ export class TypeHelp {
 
   checkAgain(view: EditorView): void {
     view.dispatch({ effects: CHECK_AGAIN.of(null) });
+  }
+
+  /** Returns the type errors in the lab's files that `entry` imports, given these contents. */
+  async findErrors(files: Files, entry: string): Promise<SourceError[]> {
+    const all = { ...this.#readFiles(), ...files };
+    await this.load();
+    const diagnostics = await this.#ask('diagnostics', entry, 0, undefined, all);
+    return toTypeErrors(diagnostics ?? [], (file) => all[file] ?? '');
   }
 
   createExtension(path: string): Extension {
@@ -93,6 +103,7 @@ export class TypeHelp {
     path: string,
     at = 0,
     chosen?: Suggestion,
+    files = this.#readFiles(),
   ): Promise<QueryResults[K] | undefined> {
     return new Promise((resolve) => {
       if (!this.#worker) return resolve(undefined);
@@ -101,7 +112,7 @@ export class TypeHelp {
         port1.close();
         resolve(data);
       };
-      const query: TypeQuery = { kind, path, at, chosen, files: this.#readFiles() };
+      const query: TypeQuery = { kind, path, at, chosen, files };
       this.#worker.postMessage(query, [port2]);
     });
   }

@@ -4,6 +4,7 @@ import type { EditorLab } from '../editor-data.ts';
 import type { PassingVersion, PassingVersions } from '../work/passing-versions.ts';
 import type { EarlierVersion, Work } from '../work/work.ts';
 import { button, html, openDialog } from './elements.ts';
+import { guardButton } from './guard-button.ts';
 
 const REASONS: Readonly<Record<string, string>> = {
   tab: 'before another tab changed it',
@@ -45,9 +46,9 @@ function createVersion(version: EarlierVersion, work: Work, onRestore: () => voi
   };
   item.append(
     html('pre', { tabindex: 0 }, text),
-    ...(work.isGiven(path) ? [] : [button('Restore this version', restore)]),
+    ...(work.isGiven(path) ? [] : [guardButton(button('Restore this version', restore))]),
     ' ',
-    button('Delete permanently', forget),
+    guardButton(button('Delete permanently', forget)),
   );
   return item;
 }
@@ -87,9 +88,9 @@ function createPassingVersion(
       ]);
     item.append(
       ...(changes.length > 0
-        ? [...changes, button('Restore these files', restore), ' ']
+        ? [...changes, guardButton(button('Restore these files', restore)), ' ']
         : [html('p', {}, 'This is your current code.')]),
-      button('Delete permanently', forget),
+      guardButton(button('Delete permanently', forget)),
     );
   };
   // Compute the diff on demand, since diffing every version at once would freeze the page.

@@ -1,10 +1,8 @@
 /** Runs the TypeScript language service in a worker. */
 import ts from 'typescript';
+import { COMPILER_HINT, type TypeDiagnostic } from '../../../engine/programs/type-diagnostics.ts';
 import type { Files } from '../editor-data.ts';
 import type { QueryResults, TypeQuery, Suggestion } from './type-queries.ts';
-
-/** Matches the compiler's advice to add Node or DOM types, which don't apply in the labs. */
-const COMPILER_HINT = / Do you need to .*$/;
 
 type QueryHandlers = {
   readonly [K in keyof QueryResults]: (
@@ -79,6 +77,27 @@ function findDiagnostics(service: ts.LanguageService, file: string): ts.Diagnost
   return first ? [first] : service.getSemanticDiagnostics(file);
 }
 
+/** Checks the program's files in the folder of `entry`. */
+function checkProgram(service: ts.LanguageService, entry: string): TypeDiagnostic[] {
+  const folder = entry.replace(/[^/]*$/, '');
+  const sources = service.getProgram()?.getSourceFiles() ?? [];
+  return sources
+    .filter(({ fileName }) => fileName.startsWith(folder))
+    .flatMap((source) =>
+      findDiagnostics(service, source.fileName).map(({ start = 0, code, messageText }) => {
+        const { line, character } = source.getLineAndCharacterOfPosition(start);
+        const message = typeof messageText === 'string' ? messageText : messageText.messageText;
+        return {
+          file: source.fileName.slice(1),
+          line: line + 1,
+          column: character + 1,
+          code,
+          message,
+        };
+      }),
+    );
+}
+
 function findDetails(
   service: ts.LanguageService,
   file: string,
@@ -119,6 +138,7 @@ const createHandlers = (service: ts.LanguageService): QueryHandlers => ({
       to: start + length,
       message: ts.flattenDiagnosticMessageText(messageText, '\n').replace(COMPILER_HINT, ''),
     })),
+  diagnostics: (file) => checkProgram(service, file),
   suggestions: (file, at) =>
     listEntries(service, file, at).map(({ entry: { name, kind, sortText }, module }) => ({
       label: name,
@@ -172,7 +192,9 @@ export function serveTypeQueries(fixed: Files, compilerOptions: object): void {
     files = data.files;
     // Include all of the lab's files as roots, so that their exports are offered as auto-imports.
     const folder = `${data.path.split('/', 2).join('/')}/`;
-    const beside = Object.keys(files).filter((path) => path.startsWith(folder));
+    const beside = Object.keys(files).filter(
+      (path) => path.startsWith(folder) && data.kind !== 'diagnostics',
+    );
     roots = [...new Set([...globals, 'labs/harness/index.ts', ...beside, data.path])].map(
       (path) => `/${path}`,
     );

@@ -1,4 +1,5 @@
 /** The requests and responses exchanged with the type checker worker. */
+import type { TypeDiagnostic } from '../../../engine/programs/type-diagnostics.ts';
 import type { Files } from '../editor-data.ts';
 
 export type TypeProblem = { readonly from: number; readonly to: number; readonly message: string };
@@ -28,6 +29,8 @@ export type Description = {
 
 export type QueryResults = {
   readonly problems: readonly TypeProblem[];
+  /** The errors in all of the lab's files that the file at `path` imports. */
+  readonly diagnostics: readonly TypeDiagnostic[];
   readonly suggestions: readonly Suggestion[];
   readonly description: Description | undefined;
   readonly details: Details | undefined;
