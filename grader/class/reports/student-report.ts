@@ -75,10 +75,17 @@ export async function packReport(
   const shorten = <T>(value: T): T =>
     JSON.parse(JSON.stringify(value).replaceAll(JSON.stringify(folder).slice(1, -1), '')) as T;
   const visible = hideSecrets(grade, suite);
-  const { rows, remarks = [], substitutions = [], buildErrors, ...rest } = visible;
+  const {
+    rows,
+    remarks = [],
+    substitutions = [],
+    buildErrors,
+    sourceErrors = [],
+    ...rest
+  } = visible;
   const result = {
     ...rest,
-    ...shorten({ rows, remarks, substitutions, ...(buildErrors && { buildErrors }) }),
+    ...shorten({ rows, remarks, substitutions, sourceErrors, ...(buildErrors && { buildErrors }) }),
   };
   const nothing = { typeErrors: [], fileErrors: [], fixed: [], completed: [] };
   const finished = { result, isOwnCode: false, asked: rows.length, ...nothing };

@@ -104,7 +104,10 @@ export function readSingleName(
 ): string | undefined {
   if (words.length < 2) return words[0];
   // The user may have typed a single name with a space in it, so try joining the words.
-  const meantWord = findNearest(words.join(' '), known) ?? words[0];
+  const joined = words.join('').toLowerCase();
+  // `known` lists parts, such as `lab3a`, but not their steps.
+  const isStep = /^lab\d[a-z]\d$/.test(joined) && known.includes(joined.slice(0, -1));
+  const meantWord = isStep ? joined : (findNearest(words.join(' '), known) ?? words[0]);
   throw new UsageError(
     `npm run ${command} takes only one argument. Try: npm run ${command} ${meantWord}`,
   );

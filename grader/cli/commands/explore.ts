@@ -9,6 +9,7 @@ import type { LabKit } from '../../kit/lab-kit.ts';
 import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
 import { readSingleName } from '../args/args.ts';
 import { didYouMean } from '../args/did-you-mean.ts';
+import { buildErrorLines } from '../../formats/text/source-error-lines.ts';
 import { failureLines } from '../../formats/text/failure-lines.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
 import { suggestLikeNode } from '../args/like-node-entry.ts';
@@ -97,7 +98,8 @@ export async function exploreCommand({ words, flags }: CommandLine<'explore'>): 
     return found.doesPass && !found.failure ? 0 : 1;
   } catch (error) {
     if (!(error instanceof BundleError)) throw error;
-    print(...error.messages, ...(await suggestLikeNode(lab, entry)));
+    print(...buildErrorLines(error.messages, error.sourceErrors, style));
+    print(...(await suggestLikeNode(lab, entry)));
     return 1;
   }
 }

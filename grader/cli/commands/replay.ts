@@ -59,6 +59,7 @@ import { runTimelineLines } from '../../formats/text/run-timeline.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
 import { saveOfficialFailure } from '../terminal/save-official-failure.ts';
 import { showRunPage } from '../terminal/run-page.ts';
+import { buildErrorLines } from '../../formats/text/source-error-lines.ts';
 import { createPrinter } from '../terminal/printer.ts';
 import { stepOfFailure } from '../../engine/grading/order-failures.ts';
 import type { CommandLine, Flags } from './declarations/index.ts';
@@ -476,7 +477,8 @@ export async function replayCommand({ words, flags }: CommandLine<'replay'>): Pr
     return EXIT_CODES[row.verdict] ?? 1;
   } catch (error) {
     if (!(error instanceof BundleError)) throw error;
-    print(...error.messages, ...(await suggestLikeNode(wanted.lab, wanted.options.entry)));
+    print(...buildErrorLines(error.messages, error.sourceErrors, style));
+    print(...(await suggestLikeNode(wanted.lab, wanted.options.entry)));
     return 1;
   }
 }

@@ -5,24 +5,33 @@ import { deriveSeedKey, type SeedSource } from '../base/salt.ts';
 /** The salt (a secret mixed into seeds) must not reach students, so reports show a placeholder. */
 const HIDDEN_SALT = '--salt …';
 
-/** Adds the `npm run replay` command that reproduces a failed scenario. */
-export function addReplayCommand(
-  row: GradedScenario,
+export function formatReplayCommand(
+  scenario: string,
+  seed: number,
   programFlags: readonly string[],
   { salt, seedKey }: SeedSource,
-): GradedScenario {
-  const { failure } = row;
-  // A `vacuous` scenario (one that missed a coverage condition) has no failing seed, so use seed 1.
-  if (!failure?.seed && row.verdict !== 'vacuous') return row;
-  const seed = failure?.seed?.number ?? 1;
+): string {
   const flags = [
     ...(seed === 1 ? [] : [`--seed ${seed}`]),
     ...(salt ? [HIDDEN_SALT] : []),
     ...(seedKey ? ['--seed-key …'] : []), // Hidden, as it may be an old report's secret salt.
     ...programFlags,
   ];
-  const replay = `npm run replay ${row.id}${flags.length > 0 ? ` -- ${flags.join(' ')}` : ''}`;
-  return { ...row, failure: { places: [], ...failure, replay: escapeControlChars(replay) } };
+  const command = `npm run replay ${scenario}${flags.length > 0 ? ` -- ${flags.join(' ')}` : ''}`;
+  return escapeControlChars(command);
+}
+
+/** Adds the `npm run replay` command that reproduces a failed scenario. */
+export function addReplayCommand(
+  row: GradedScenario,
+  programFlags: readonly string[],
+  source: SeedSource,
+): GradedScenario {
+  const { failure } = row;
+  // A `vacuous` scenario (one that missed a coverage condition) has no failing seed, so use seed 1.
+  if (!failure?.seed && row.verdict !== 'vacuous') return row;
+  const replay = formatReplayCommand(row.id, failure?.seed?.number ?? 1, programFlags, source);
+  return { ...row, failure: { places: [], ...failure, replay } };
 }
 
 /**

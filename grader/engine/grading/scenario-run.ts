@@ -14,8 +14,10 @@ function mergeResults(earlier: ScenarioResult, later: ScenarioResult): ScenarioR
   const failures = later.failures.map((failure) =>
     earlier.failures.length > 0 ? { ...failure, tail: [] } : failure,
   );
+  const { hasPrints: _, ...rest } = later;
   return {
-    ...later,
+    ...rest,
+    ...(earlier.hasPrints && { hasPrints: true }),
     ran: earlier.ran + later.ran,
     passed: earlier.passed + later.passed,
     failures: [...earlier.failures, ...failures],

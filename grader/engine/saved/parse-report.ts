@@ -11,6 +11,14 @@ const Failure = z.looseObject({
   seed: z.looseObject({ number: z.int().positive(), digest: z.string().optional() }).optional(),
 });
 
+const SourceError = z.looseObject({
+  file: z.string(),
+  line: z.int(),
+  column: z.int(),
+  message: z.string(),
+  source: z.string(),
+});
+
 /** The fields that the course reads back from a report. */
 const StoredReport = z.looseObject({
   lab: z.string(),
@@ -32,6 +40,7 @@ const StoredReport = z.looseObject({
     }),
   ),
   failures: z.array(z.looseObject({ scenario: z.string(), step: z.string() })).optional(),
+  sourceErrors: z.array(SourceError).optional(),
 });
 export type StoredReport = z.infer<typeof StoredReport>;
 

@@ -11,7 +11,7 @@ export const visibilityOf = ({ manifest }: HidingSuite, id: string): Visibility 
   (Object.hasOwn(manifest.showsFor, id) && manifest.showsFor[id]) || manifest.shows;
 
 /** Removes the replay command. Students can't run it, because they don't have the suite. */
-function withoutReplay(row: GradedScenario): GradedScenario {
+function withoutReplay({ printsReplay: _prints, ...row }: GradedScenario): GradedScenario {
   if (!row.failure) return row;
   const { replay: _, ...failure } = row.failure;
   return { ...row, failure };
@@ -19,10 +19,13 @@ function withoutReplay(row: GradedScenario): GradedScenario {
 
 /** Adds the suite's flag to the replay command, for a user who has the suite. */
 export function withSuiteFlag(row: GradedScenario, flag: string): GradedScenario {
-  const { failure } = row;
-  if (failure?.replay === undefined || flag === '') return row;
-  const replay = `${failure.replay}${failure.replay.includes(' -- ') ? '' : ' --'} ${flag}`;
-  return { ...row, failure: { ...failure, replay } };
+  const { failure, printsReplay } = row;
+  const addFlag = (command: string): string =>
+    `${command}${command.includes(' -- ') ? '' : ' --'} ${flag}`;
+  if (flag === '') return row;
+  if (printsReplay !== undefined) return { ...row, printsReplay: addFlag(printsReplay) };
+  if (failure?.replay === undefined) return row;
+  return { ...row, failure: { ...failure, replay: addFlag(failure.replay) } };
 }
 
 /** Hides the failure's details. Uses an allowlist, so new fields are hidden by default. */

@@ -66,23 +66,34 @@ export class WatchScreen {
     this.#live = undefined;
   }
 
-  /** @param failure the part of the report that explains its first failure */
-  showResult(lines: readonly string[], failure: readonly string[] = []): void {
+  /**
+   * @param failure the part of the report that explains its first failure
+   * @param types the part that lists type errors
+   */
+  showResult(
+    lines: readonly string[],
+    failure: readonly string[] = [],
+    types: readonly string[] = [],
+  ): void {
     this.forgetEvents();
-    this.print([...lines, ...this.#repeatFailure(lines, failure), '']);
+    this.print([...lines, ...this.#repeatFailure(lines, failure, types), '']);
   }
 
   /**
    * If the failure would scroll off the screen, returns as much of it as fits, followed by the
-   * report's last line.
+   * type errors and the report's last line.
    */
-  #repeatFailure(lines: readonly string[], failure: readonly string[]): string[] {
+  #repeatFailure(
+    lines: readonly string[],
+    failure: readonly string[],
+    types: readonly string[],
+  ): string[] {
     const { canRewriteLine, dim } = this.#style;
     const headline = failure.find((line) => line !== '');
     if (!canRewriteLine || headline === undefined) return [];
     const rows = countRows(lines.slice(Math.max(0, lines.indexOf(headline))));
     if (rows + ROWS_BELOW <= readScreenHeight()) return [];
-    const end = ['', dim('Scroll up for the full report.'), ...lines.slice(-1)];
+    const end = ['', ...types, dim('Scroll up for the full report.'), ...lines.slice(-1)];
     return [...fitToScreen(failure, countRows(end) + ROWS_BELOW), ...end];
   }
 }

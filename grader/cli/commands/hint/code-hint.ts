@@ -3,6 +3,7 @@ import { BundleError } from '../../../engine/loader/bundle-submission.ts';
 import { SavedFailureError } from '../../../engine/saved/failure-format.ts';
 import { describeNoCode } from '../../../formats/text/code-lines.ts';
 import { listCodeHints } from '../../../formats/text/excerpt-lines.ts';
+import { buildErrorLines } from '../../../formats/text/source-error-lines.ts';
 import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
 import { replaySavedFailure } from '../../terminal/replay-saved-failure.ts';
 import type { StepTopic } from './hint-topic.ts';
@@ -35,6 +36,7 @@ export async function findCodeHints(topic: StepTopic, style: TerminalStyle): Pro
   } catch (error) {
     if (error instanceof SavedFailureError) return noRun;
     if (!(error instanceof BundleError)) throw error;
-    return say("Your code has changed, and now can't be run:", ...error.messages.slice(0, 3));
+    const lines = buildErrorLines(error.messages, error.sourceErrors, style);
+    return [["  Your code has changed, and now can't be run:", ...lines]];
   }
 }

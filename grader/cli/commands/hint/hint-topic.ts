@@ -19,23 +19,16 @@ export type StepTopic = {
   readonly failure?: ReportRow['failure'];
   /** For a failure, the results of all scenarios in the same grading run. */
   readonly rows?: readonly ReportRow[];
+  readonly sourceErrors?: GradeReport['sourceErrors'];
 };
 
 /** A topic without a step has no hints, so only its `opening` paragraphs are printed. */
-export type HintTopic = StepTopic | Pick<StepTopic, 'opening'>;
+export type HintTopic = StepTopic | Pick<StepTopic, 'opening'> | UnloadedTopic;
 
-/** How many errors to show. A few are enough, because the first often causes the others. */
-const MAX_ERRORS = 3;
-
-const describeUnreadable = (lab: Lab, errors: readonly string[]): HintTopic => ({
-  opening: [
-    "The last grading run couldn't load your code:",
-    ...errors.slice(0, MAX_ERRORS),
-    'Start with the first error, which often causes the others. If the grader rejects an import ' +
-      'or a name, see docs/language.md for alternatives.',
-    `Then grade again: npm run grade ${lab.id}`,
-  ],
-});
+/** The program didn't build. */
+type UnloadedTopic = Pick<StepTopic, 'lab' | 'sourceErrors'> & {
+  readonly errors: readonly string[];
+};
 
 export const describeUnclaimed = (step: string, unclaimed: UnclaimedFaults): string =>
   `Step ${step} is not claimed. To try it, ${formatClaimAdvice(unclaimed)}.`;
@@ -72,10 +65,11 @@ export function findReportTopic(
     failures = [],
     errors = [],
     hiddenFailures = [],
-  }: Pick<GradeReport, 'scenarios' | 'failures' | 'errors' | 'hiddenFailures'>,
+    sourceErrors,
+  }: Pick<GradeReport, 'scenarios' | 'failures' | 'errors' | 'hiddenFailures' | 'sourceErrors'>,
   isAsked: (row: Pick<ReportRow, 'id' | 'part' | 'steps'>) => boolean = () => true,
 ): HintTopic | undefined {
-  if (errors.length > 0) return describeUnreadable(lab, errors);
+  if (errors.length > 0) return { lab, errors, sourceErrors };
   const rows = scenarios.filter(isAsked);
   const open = listRemainingRows(lab, rows);
   const shown = failures.flatMap(({ scenario, step }) =>
@@ -98,6 +92,7 @@ export function findReportTopic(
       opening: [`One of your instructor's hidden tests failed in step ${step}.`],
       lab,
       step,
+      sourceErrors,
     };
-  return first && { ...describeRow(lab, first.row, first.step), rows: scenarios };
+  return first && { ...describeRow(lab, first.row, first.step), rows: scenarios, sourceErrors };
 }

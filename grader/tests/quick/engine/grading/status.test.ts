@@ -58,7 +58,7 @@ test('a hint has a topic for every verdict but a pass', () => {
     expect(findTopic(verdict)).toMatchObject({ step: 'B2', scenario: 'x', verdict });
   expect(findTopic('not-started', { step: 'A1' })).toMatchObject({ step: 'A1' });
   expect(findTopic('broken', { text: 'no host' })?.opening[0]).toContain('no host');
-  expect(findTopic('fail', {}, ['a.ts:1: oops'])?.opening).toContain('a.ts:1: oops');
+  expect(findTopic('fail', {}, ['a.ts:1: oops'])).toMatchObject({ errors: ['a.ts:1: oops'] });
 });
 
 test('in PowerShell, the suggested command differs from the one that failed', () => {
