@@ -1,8 +1,8 @@
 import type { InvolvedFunction } from '../../engine/recording/involved-functions.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
-/** About three rows of an 80-column terminal. */
-const MAX_LENGTH = 228;
+const MAX_ROWS = 3;
+const STUCK = 'Stuck? npm run hint';
 /** Only the first functions get a location, which leaves room for the names of more. */
 const MAX_LOCATED = 2;
 
@@ -13,18 +13,23 @@ const MAX_LOCATED = 2;
 export function involvedCodeLines(
   functions: readonly InvolvedFunction[],
   hasHints: boolean,
-  { width }: TerminalStyle,
+  { width, yellow }: TerminalStyle,
 ): string[] {
   const names = functions.map(({ name, file, line }, i) => {
     const place = `${file.split('/').at(-1)}:${line}`;
     return name === '' ? place : i < MAX_LOCATED ? `${name} (${place})` : name;
   });
-  const format = (count: number): string => {
+  const format = (count: number): string[] => {
     const more = count < names.length ? ` and ${names.length - count} more` : '';
-    const hint = hasHints ? ' Stuck? npm run hint' : '';
-    return `Code in this failure: ${names.slice(0, count).join(', ')}${more}.${hint}`;
+    const rows = wrapText(
+      `Code in this failure: ${names.slice(0, count).join(', ')}${more}.`,
+      width,
+    );
+    if (!hasHints) return rows;
+    const last = `${rows.at(-1)} ${STUCK}`;
+    return last.length <= width ? [...rows.slice(0, -1), last] : [...rows, STUCK];
   };
-  let count = names.length;
-  while (count > 1 && format(count).length > MAX_LENGTH) count--;
-  return count === 0 ? [] : wrapText(format(count), width);
+  let count = Math.min(names.length, width);
+  while (count > 1 && format(count).length > MAX_ROWS) count--;
+  return count === 0 ? [] : format(count).map(yellow);
 }

@@ -23,6 +23,10 @@ test.each(TESTED_LABS)(
       const run = `the grading run for (step ${step}|part ${step.charAt(0)})`;
       expect(rest.at(-1)).toMatch(new RegExp(`^You are done when ${run} passes: .+\\.$`));
       expect(await tab.locator('#task > p button').count(), `dead buttons in ${step}`).toBe(0);
+      const requirements = (await tab.textContent('#requirements')) ?? '';
+      expect(requirements.length, `the requirements of ${step}`).toBeGreaterThan(100);
+      if (`${id} ${step}` === 'lab1 A2')
+        expect(requirements).toMatch(/^\s*A2\. (?![^]*A3\. )[^]*DEADLINE/);
       // The excerpt has a title, and some text between its two links to the note.
       const excerpt = await tab.locator('.note:not([hidden]) > *').allTextContents();
       expect(excerpt[0], step).toMatch(/^From note \d\d: \S/);
