@@ -7,7 +7,7 @@ import { html } from './elements.ts';
  * including those of a screen reader.
  */
 export function guardButton<T extends HTMLElement>(button: T): T {
-  const advice = html('small', { role: 'alert' }, ' To confirm, press Alt+Enter (Option+Return). ');
+  const advice = html('span', { role: 'alert' }, ' To confirm, press Alt+Enter. ');
   const onKey = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();

@@ -1,5 +1,5 @@
 /** Copies a step's requirements from its part of the assignment, for the step's card. */
-import { button, html } from './elements.ts';
+import { html } from './elements.ts';
 
 /** Returns a block's label: a heading, a row's first cell, or the bold text that it starts with. */
 function readLabel(block: Element): string | undefined {
@@ -26,35 +26,37 @@ function copyBlock(block: Element): Element {
   return copy;
 }
 
-/** Copies the blocks that are labeled with the step. A label lasts until the next one. */
-function copyLabeled(blocks: readonly Element[], step: string): Element[] {
+/** Copies the text whose label has the wanted steps. A label lasts until the next one. */
+function copyLabeled(
+  blocks: readonly Element[],
+  isWanted: (steps: string[]) => boolean,
+): Element[] {
   let steps: string[] = [];
   return blocks.flatMap((block) => {
     if (!listItems(block).some((item) => listSteps(item).length > 0)) {
       if (!block.matches('ul, ol') && readLabel(block) !== undefined) steps = listSteps(block);
-      return steps.includes(step) ? [copyBlock(block)] : [];
+      return isWanted(steps) ? [copyBlock(block)] : [];
     }
     // A list or table with an entry for each step.
     steps = [];
     const copy = copyBlock(block);
-    for (const item of listItems(copy)) if (!listSteps(item).includes(step)) item.remove();
+    for (const item of listItems(copy)) if (!isWanted(listSteps(item))) item.remove();
     return listItems(copy).length > 0 ? [copy] : [];
   });
 }
 
 /**
- * If no text is labeled with the step, the part's text states its requirements, so all of that is
- * copied.
+ * Copies the text that is labeled with the step, and then the text for the whole part. The latter
+ * is collapsed, unless it's all there is.
  * @param row the step's row in its part's table of steps
  */
 export function copyRequirements(row: Element, step: string): HTMLElement {
-  const part = row.closest('[data-part]');
-  const blocks = [...(part?.children ?? [])].filter(
-    (one) => !one.matches('h2') && !one.contains(row),
+  const blocks = [...(row.closest('[data-part]')?.children ?? [])].filter(
+    (block) => !block.matches('h2') && !block.contains(row),
   );
-  const labeled = copyLabeled(blocks, step);
-  if (labeled.length === 0) return html('div', { id: 'requirements' }, ...blocks.map(copyBlock));
-  const showPart = (): void => part?.scrollIntoView();
-  const link = button(`the rest of part ${step.charAt(0)}`, showPart, { class: 'inline' });
-  return html('div', { id: 'requirements' }, ...labeled, html('p', {}, 'Also read ', link, '.'));
+  const own = copyLabeled(blocks, (steps) => steps.includes(step));
+  const shared = copyLabeled(blocks, (steps) => steps.length === 0);
+  const summary = html('summary', {}, `For all of part ${step.charAt(0)}`);
+  const rest = html('details', { open: own.length === 0 }, summary, ...shared);
+  return html('div', { id: 'requirements' }, ...own, rest);
 }

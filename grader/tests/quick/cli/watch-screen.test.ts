@@ -5,20 +5,24 @@ import { createStyle } from '../../../formats/text/terminal-style.ts';
 
 const style = createStyle({ env: { NO_COLOR: '1' }, tty: true, columns: 80, platform: 'linux' });
 
-test('the violation and the score stay on the screen, however long the report is', () => {
+test('the violation, type errors and the score stay on the screen, however long the report is', () => {
   for (let length = 0; length < 2 * readScreenHeight(); length++) {
     const failure = ['', 'the violation', ...Array<string>(length).fill('proof')];
     let output = '';
     const write = vi
       .spyOn(process.stdout, 'write')
       .mockImplementation((text) => Boolean((output += text)));
-    new WatchScreen(style, '').showResult([...failure, '', 'a part', 'the score'], failure);
+    new WatchScreen(style, '').showResult(
+      [...failure, '', 'a part', 'a type error', 'the score'],
+      failure,
+      ['a type error'],
+    );
     write.mockRestore();
     const visible = output.split('\n').slice(-readScreenHeight());
     expect(
       visible.filter((row) => row === 'the violation'),
       `${length} rows`,
     ).toHaveLength(1);
-    expect(visible).toContain('the score');
+    expect(visible).toEqual(expect.arrayContaining(['a type error', 'the score']));
   }
 });

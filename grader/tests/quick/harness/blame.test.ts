@@ -85,6 +85,39 @@ test.each(wrongs)(
   },
 );
 
+test.each<[(env: any) => unknown, string]>([
+  [(env) => env.spawn(async () => {}), 'spawn expects a name first, .*, but got a function'],
+  [(env) => env.spawn('timer', env.sleep(1)), 'spawn expects a function .*, but got a promise'],
+  [(env) => env.sleep('5'), 'sleep expects a number of milliseconds, but got the string "5"'],
+  [(env) => env.work(), 'work expects a number of milliseconds, but got undefined'],
+  [(env) => env.net.send({}), 'net.send expects a node ID .*, but got an object'],
+  [(env) => env.net.receive(), 'net.receive expects a function, but got undefined'],
+  [(env) => env.disk.save('term', 1), 'disk.save expects an object .*, but got the string "term"'],
+  [(env) => env.rpc.call(1, 'Vote', {}), 'rpc.call expects a node ID .*, but got 1'],
+  [(env) => env.rpc.call('n1', {}), 'rpc.call expects a method name .*, but got an object'],
+  [(env) => env.rpc.call('n1', 'Vote'), 'rpc.call expects arguments after the method name'],
+  [(env) => env.rpc.call('n1', 'Vote', {}, { timeout: '5' }), 'rpc.call expects a timeout'],
+  [
+    (env) => (env.rpc.handle('Vote', {}), env.rpc.call('n2', 'Vote', {})),
+    'rpc.handle expects a function .*, but got an object',
+  ],
+])('a wrong argument is explained at the line that passed it: %s', async (misuse, message) => {
+  const { bug } = await runWrong(bootNode((env) => ({ act: () => void misuse(env) })));
+  expect(bug.error.message).toMatch(new RegExp(`env\\.${message}`));
+  expect(bug.error.stack).toContain('blame.test.ts');
+});
+
+test('wrong arguments that have always been harmless still are', async () => {
+  const act = (env: any) => {
+    env.spawn(7, async () => {});
+    env.rpc.handle('Unused', {});
+    env.disk.load();
+    env.trace({}, 1);
+    void env.rpc.call('n1', 'Vote', {}, 100);
+  };
+  expect((await runWrong(bootNode((env) => ({ act: () => act(env) })))).bugs).toBe(0);
+});
+
 test('a rejection is blamed on the event that caused it, even if it is caught later', async () => {
   const late = bootNode((env) => ({
     act: async () => {

@@ -12,11 +12,10 @@ test('grading and type errors work with CRLF files and an accented path', async 
   course.change(`${LAB}/client.ts`, /$/, `\r\n${wrong.join('\r\n')}\r\n`);
   const { code, out } = await course.run(['grade', 'lab1a']);
   const line = course.read(`${LAB}/client.ts`).split('\r\n').length - 2;
-  expect(out.split('\n').filter((one) => /type|error/.test(one))).toEqual([
+  expect(out.split('\n').filter((one) => /type|error|Cannot/i.test(one))).toEqual([
     '2 type errors (graded anyway):',
-    `  ${LAB}/client.ts:${line}:14: error TS2322: ` +
-      "Type 'string' is not assignable to type 'number'.",
-    `  ${LAB}/client.ts:${line + 1}:24: error TS2591: Cannot find name 'process'.`,
+    `  ${LAB}/client.ts:${line}:14: ` + "Type 'string' is not assignable to type 'number'.",
+    `  ${LAB}/client.ts:${line + 1}:24 (inside f): Cannot find name 'process'.`,
   ]);
   expect(out).toContain('RPC: 25/25');
   expect(code).toBe(0);

@@ -26,7 +26,7 @@ test.each(TESTED_LABS)(
       const requirements = (await tab.textContent('#requirements')) ?? '';
       expect(requirements.length, `the requirements of ${step}`).toBeGreaterThan(100);
       if (`${id} ${step}` === 'lab1 A2')
-        expect(requirements).toMatch(/^\s*A2\. (?![^]*A3\. )[^]*DEADLINE/);
+        expect(requirements).toMatch(/^\s*A2\. (?![^]*A3\. )[^]*DEADLINE[^]*For all of part A/);
       // The excerpt has a title, and some text between its two links to the note.
       const excerpt = await tab.locator('.note:not([hidden]) > *').allTextContents();
       expect(excerpt[0], step).toMatch(/^From note \d\d: \S/);

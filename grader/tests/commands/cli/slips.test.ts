@@ -1,0 +1,71 @@
+/** What a beginner is told after an ordinary mistake. */
+import fs from 'node:fs';
+import { expect, test } from 'vitest';
+import { editSource } from '../../../tools/edit-source.ts';
+import { Course } from '../../support/cli/bad-input/course.ts';
+import { findLine } from '../../support/find-line.ts';
+import { readSampleFile } from '../../support/sample-program.ts';
+
+const course = new Course().shorten();
+const CLIENT = 'labs/lab1-rpc/client.ts';
+const sample = readSampleFile(CLIENT);
+
+const lastScreen = (out: string): string => out.split('\n').slice(-24).join('\n');
+const grade = async (...flags: string[]): Promise<string> =>
+  lastScreen((await course.run(['grade', '1a-first-call', '--jobs', '1', ...flags])).out);
+
+test("a type error is on the last screen and in the hint, despite other files' syntax errors", async () => {
+  course.write(CLIENT, editSource(sample, 'reply.id === call.id', 'id === call.id'));
+  for (const file of ['labs/lab3-raft/log.ts', 'labs/lab1-rpc/unused.ts'])
+    course.write(file, 'function half( {');
+  const error = `client.ts:${findLine(sample, 'reply.id ===')}:12 (inside isReplyTo): Cannot find name 'id'.`;
+  expect(await grade()).toContain(error);
+  expect(lastScreen((await course.run(['hint'])).out)).toContain(error);
+
+  // A submission in a different folder has none of the given files.
+  fs.mkdirSync(course.path('upload'));
+  fs.copyFileSync(course.path(CLIENT), course.path('upload/client.ts'));
+  expect(await grade('--entry', 'upload')).toMatch(/^1 type error.*\n.*inside isReplyTo/m);
+});
+
+test('without a type error, the last screen names the functions that ran', async () => {
+  course.write(
+    CLIENT,
+    editSource(sample, 'await this.env.sleep(within)', 'this.env.sleep(within)'),
+  );
+  const screen = await grade();
+  expect(screen).toMatch(/^Code in this failure: call \(client\.ts:\d+\),[^]* endAfter,/m);
+  expect(screen).not.toContain('type error');
+});
+
+test('a call that returns nothing is said to return undefined', async () => {
+  course.write(CLIENT, editSource(sample, 'return promise as', 'void promise as'));
+  const { out } = await course.run(['grade', '1a-first-call', '--jobs', '1']);
+  expect(out).toContain('returned undefined');
+  expect(out).not.toMatch(/\bnull\b/);
+});
+
+test('prints are shown at a todo, and a pass says how to see them', async () => {
+  const printing = editSource(sample, 'this.begin(call);', "console.log('MY', 'PRINT'); $&");
+  course.write(CLIENT, printing);
+  expect(await grade()).toContain('To see your prints: npm run replay 1a-first-call\n');
+  const todo = editSource(printing, 'this.begin(call);', "todo('A1');");
+  course.write(CLIENT, `import { todo } from '#harness';\n${todo}`);
+  expect(await grade()).toMatch(/MY PRINT\n.*npm run replay 1a-first-call\n/);
+});
+
+test('a mistake in the worked example is shown once, with its line', async () => {
+  const file = 'labs/lab1-rpc/worked-example.ts';
+  const example = course.read(file);
+  const play = async (mistake: string): Promise<string> => {
+    course.write(file, editSource(example, 'message.result)', mistake));
+    return (await course.run(['play', 'lab1', '--story', 'hasty'])).out;
+  };
+  const line = findLine(example, 'message.result');
+  const located = new RegExp(`${file}:${line}:[^]*? ${line} \\| .*resolve\\(.*\\n +\\| +\\^`);
+  const thrown = await play('(message as any).reply.result)');
+  expect(thrown).toMatch(located);
+  expect(thrown.match(/TypeError/g)).toHaveLength(1);
+  expect(thrown).not.toContain('both calls end');
+  expect(await play('message.result')).toMatch(located);
+});
