@@ -21,7 +21,7 @@ const MAX_LENGTH = 1000;
 
 /** Matches `function may(`, `const may = (` and `const may = async ballot =>`. */
 const FUNCTION =
-  /\bfunction\*? +(\w+)|\b(?:const|let) (\w+)(?::[^=]+)? = (?:async )?(?:function\b|[(<].*(?:=>|[(,]$)|\($|\w+ =>)/;
+  /\bfunction\*? +(\w+)|\b(?:const|let) (\w+)(?::[^=]+)? = (?:async )?(?:function\b|(?:<.*>)?\((?:[^()]*\)(?::.+)? =>|$)|\w+ =>)/;
 /** Matches `protected async may(` and `#may<T>(`. A call such as `may(() => {` doesn't match. */
 const METHOD =
   /^\s*(?:(?:public|private|protected|override|static|async|get|set) )*(?!(?:if|for|while|switch|catch|async)\b)(#?\w+)(?:<.*>)?\(/;

@@ -21,6 +21,7 @@ export const NARROWED_TESTS: Readonly<Record<string, readonly string[]>> = {
   'commands/cli/inspect': [],
   'commands/cli/open-entry': [],
   'commands/cli/prints': [],
+  'commands/cli/slips': ['lab1'],
   'commands/cli/update/': [],
   'commands/cli/workspace/': [],
   'commands/cluster/command': [],

@@ -37,8 +37,19 @@ const COLOURS = HighlightStyle.define([
   { tag: tags.typeName, class: 't' },
 ]);
 
-/** For this long after Esc, Tab moves the focus out of the editor. */
-const LEAVE_WITHIN_MS = 2000;
+/**
+ * After Esc, Tab moves the focus out of the editor, unless a different key comes first. CodeMirror
+ * does this only for two seconds, and not if Esc also closed a menu or cleared a selection.
+ */
+const LEAVE_AFTER_ESCAPE = EditorView.domEventObservers({
+  keydown: allowLeaving,
+  keyup: allowLeaving, // CodeMirror's own handler has set its time limit by now.
+  blur: (_, view) => view.setTabFocusMode(false),
+});
+
+function allowLeaving({ key }: KeyboardEvent, view: EditorView): void {
+  if (key === 'Escape') view.setTabFocusMode(Infinity);
+}
 
 /**
  * The page needs an element `#tab-help` that says how to leave the editor.
@@ -60,9 +71,8 @@ export const createCodeSetup = (isTabIndenting: () => boolean): Extension => [
   syntaxHighlighting(COLOURS),
   EditorView.lineWrapping,
   EditorView.contentAttributes.of({ 'aria-describedby': 'tab-help' }),
+  LEAVE_AFTER_ESCAPE,
   keymap.of([
-    // CodeMirror does this itself, but not when Esc also clears a selection.
-    { key: 'Escape', run: (view) => (view.setTabFocusMode(LEAVE_WITHIN_MS), false) },
     { key: 'Tab', run: acceptCompletion },
     {
       key: 'Tab',

@@ -25,6 +25,7 @@ test.each([
   ['function a() {\n  const b = async (x) => {\n    HERE;', 'b'],
   ['function a() {\n  if (x) {\n  } else {\n    send(to, {\n      HERE,', 'a'],
   ['function a() {\n  send(HERE);', 'a'],
+  ['const a = (\n  x: X,\n): void => {\n  HERE;', 'a'],
   ['function a() {\n  const sum = (x + y) * f(\n    HERE,', 'a'],
   ['function a() {\n}\nconst b = HERE;', undefined],
   ['function a() {\n}\n  HERE;', undefined],

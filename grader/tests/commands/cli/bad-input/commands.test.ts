@@ -19,6 +19,7 @@ const LINES = [
   'grade sharding',
   'grade lab 1',
   'grade lab 1 b',
+  'grade lab3 a1',
   'grade 1',
   'grade 1b',
   'grade lab1-b',
