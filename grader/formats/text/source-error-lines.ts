@@ -5,7 +5,7 @@ import { formatCount } from './format-count.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 /** A type's name can fill the screen, so a message is cut after this many rows. */
-const MAX_MESSAGE_ROWS = 4;
+const MAX_MESSAGE_ROWS = 5;
 
 function messageLines(error: SourceError, width: number): string[] {
   const { file, line, column, functionName, message } = error;
