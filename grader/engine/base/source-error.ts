@@ -19,12 +19,15 @@ export const MAX_SHOWN_ERRORS = 3;
 /** Generated code can have lines and names of any length. */
 const MAX_LENGTH = 1000;
 
-/** Matches `function may(`, `const may = (` and `const may = async ballot =>`. */
-const FUNCTION =
-  /\bfunction\*? +(\w+)|\b(?:const|let) (\w+)(?::[^=]+)? = (?:async )?(?:function\b|(?:<.*>)?\((?:[^()]*\)(?::.+)? =>|$)|\w+ =>)/;
-/** Matches `protected async may(` and `#may<T>(`. A call such as `may(() => {` doesn't match. */
-const METHOD =
-  /^\s*(?:(?:public|private|protected|override|static|async|get|set) )*(?!(?:if|for|while|switch|catch|async)\b)(#?\w+)(?:<.*>)?\(/;
+/** Matches the start of a function expression, such as `(ballot) =>`, or `(` at the line's end. */
+const VALUE = /(?:async )?(?:function\b|(?:<.*>)?\((?:[^()]*\)(?::.+)? =>|$)|\w+ =>)/.source;
+const FUNCTION = new RegExp(
+  `\\bfunction\\*? +(\\w+)|\\b(?:const|let) (\\w+)(?::[^=]+)? = ${VALUE}`,
+);
+const MODIFIERS = /(?:(?:public|private|protected|override|static|async|get|set) )*/.source;
+const NOT_A_NAME = /(?!(?:if|for|while|switch|catch|async)\b)/.source;
+/** Matches `protected async may(` and `#may<T>(`. Only `BODY_START` tells these from a call. */
+const METHOD = new RegExp(`^\\s*${MODIFIERS}${NOT_A_NAME}(#?\\w+)(?:<.*>)?\\(`);
 const BODY_START = /\)(?::.+)? *(?<!=> *)\{$/;
 
 /** Finds the innermost named function around a line. Like `git diff`, it relies on indentation. */

@@ -12,9 +12,10 @@ let evaluate: (names: object) => CreateClient;
 /** @throws SyntaxError */
 export function setClientText(text: string): void {
   const code = stripTypes(text).replace(/^[ \t]*export /gm, '');
-  const body = `with (names) return (() => { 'use strict'; ${code}\nreturn createHastyClient; })();`;
+  const body = `(() => { 'use strict'; ${code}\nreturn createHastyClient; })()`;
+  const source = `(names) => { with (names) return ${body}; }`;
   // oxlint-disable-next-line no-eval -- `new Function` would move each line down by two
-  evaluate = (0, eval)(`(names) => { ${body} }\n//# sourceURL=typed-client`) as typeof evaluate;
+  evaluate = (0, eval)(`${source}\n//# sourceURL=typed-client`) as typeof evaluate;
 }
 
 /** Returns the visitor's innermost line in a stack trace. WebKit's traces don't have it. */

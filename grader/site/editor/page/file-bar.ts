@@ -32,7 +32,9 @@ export class FileBar {
     const { path, view } = this.#code;
     this.#work.replace(path, this.#work.findSkeleton(path) ?? '');
     view.focus();
-    const text = `${this.nameFile(path)} was reset to its skeleton. To undo this, press Ctrl+Z (⌘Z) or open “Earlier versions”.`;
+    const text =
+      `${this.nameFile(path)} was reset to its skeleton. ` +
+      'To undo this, press Ctrl+Z (⌘Z) or open “Earlier versions”.';
     showNotice('kept', { text });
   }
 

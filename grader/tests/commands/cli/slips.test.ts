@@ -14,11 +14,12 @@ const lastScreen = (out: string): string => out.split('\n').slice(-24).join('\n'
 const grade = async (...flags: string[]): Promise<string> =>
   lastScreen((await course.run(['grade', '1a-first-call', '--jobs', '1', ...flags])).out);
 
-test("a type error is on the last screen and in the hint, despite other files' syntax errors", async () => {
+test("the last screen and the hint have a type error, despite other files' syntax", async () => {
   course.write(CLIENT, editSource(sample, 'reply.id === call.id', 'id === call.id'));
   for (const file of ['labs/lab3-raft/log.ts', 'labs/lab1-rpc/unused.ts'])
     course.write(file, 'function half( {');
-  const error = `client.ts:${findLine(sample, 'reply.id ===')}:12 (inside isReplyTo): Cannot find name 'id'.`;
+  const line = findLine(sample, 'reply.id ===');
+  const error = `client.ts:${line}:12 (inside isReplyTo): Cannot find name 'id'.`;
   expect(await grade()).toContain(error);
   expect(lastScreen((await course.run(['hint'])).out)).toContain(error);
 
@@ -47,6 +48,9 @@ test('a call that returns nothing is said to return undefined', async () => {
 
 test('prints are shown at a todo, and a pass says how to see them', async () => {
   const printing = editSource(sample, 'this.begin(call);', "console.log('MY', 'PRINT'); $&");
+  course.write(CLIENT, sample);
+  const { out } = await course.run(['grade', '1a-reused-arguments', '--jobs', '1']);
+  expect(out, 'only a given file printed').not.toContain('prints');
   course.write(CLIENT, printing);
   expect(await grade()).toContain('To see your prints: npm run replay 1a-first-call\n');
   const todo = editSource(printing, 'this.begin(call);', "todo('A1');");

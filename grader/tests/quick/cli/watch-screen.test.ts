@@ -5,7 +5,7 @@ import { createStyle } from '../../../formats/text/terminal-style.ts';
 
 const style = createStyle({ env: { NO_COLOR: '1' }, tty: true, columns: 80, platform: 'linux' });
 
-test('the violation, type errors and the score stay on the screen, however long the report is', () => {
+test('the violation, type errors and the score stay on the screen, in any report', () => {
   for (let length = 0; length < 2 * readScreenHeight(); length++) {
     const failure = ['', 'the violation', ...Array<string>(length).fill('proof')];
     let output = '';

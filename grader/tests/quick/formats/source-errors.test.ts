@@ -11,7 +11,7 @@ const style = createStyle({ env: {}, tty: false, columns: 80, platform: 'linux' 
 function locate(text: string) {
   const lines = text.split('\n');
   const index = lines.findIndex((line) => line.includes('HERE'));
-  const place = { file: 'a.ts', line: index + 1, column: lines[index]!.indexOf('HERE') + 1 };
+  const place = { file: 'a.ts', line: index + 1, column: (lines[index] ?? '').indexOf('HERE') + 1 };
   return addSource({ ...place, message: 'Oops.' }, lines);
 }
 
@@ -50,9 +50,9 @@ test('likely bugs are listed before errors about strictness, and a promise sugge
     { code: 2322, message: "Type 'number' is not assignable to type 'Promise<number>'." },
   ].map((one) => ({ ...one, file: 'a.ts', line: 1, column: 1 }));
   expect(toTypeErrors(diagnostics, () => '').map(({ message }) => message)).toEqual([
-    `${diagnostics[1]!.message} Is an await missing?`,
-    diagnostics[2]!.message,
-    diagnostics[0]!.message,
+    `${diagnostics[1]?.message} Is an await missing?`,
+    diagnostics[2]?.message,
+    diagnostics[0]?.message,
   ]);
 });
 
@@ -63,7 +63,8 @@ test('the list of code has at most three rows, and counts the functions that it 
     line: 7,
   }));
   const lines = involvedCodeLines(functions, true, style);
-  const [, last, more] = /f(\d+) and (\d+) more\. Stuck\? npm run hint$/.exec(lines.join(' '))!;
+  const [, last, more] =
+    /f(\d+) and (\d+) more\. Stuck\? npm run hint$/.exec(lines.join(' ')) ?? [];
   expect([lines.length, Number(last) + 1 + Number(more)]).toEqual([3, 99]);
   expect(lines[0]).toContain('f0 (a.ts:7), f1 (a.ts:7), f2, ');
 });

@@ -85,7 +85,7 @@ test.each(wrongs)(
   },
 );
 
-test.each<[(env: any) => unknown, string]>([
+test.each([
   [(env) => env.spawn(async () => {}), 'spawn expects a name first, .*, but got a function'],
   [(env) => env.spawn('timer', env.sleep(1)), 'spawn expects a function .*, but got a promise'],
   [(env) => env.sleep('5'), 'sleep expects a number of milliseconds, but got the string "5"'],
@@ -108,7 +108,7 @@ test.each<[(env: any) => unknown, string]>([
 });
 
 test('wrong arguments that have always been harmless still are', async () => {
-  const act = (env: any) => {
+  const act = (env) => {
     env.spawn(7, async () => {});
     env.rpc.handle('Unused', {});
     env.disk.load();

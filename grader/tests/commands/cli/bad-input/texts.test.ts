@@ -14,7 +14,7 @@ test('grading and type errors work with CRLF files and an accented path', async 
   const line = course.read(`${LAB}/client.ts`).split('\r\n').length - 2;
   expect(out.split('\n').filter((one) => /type|error|Cannot/i.test(one))).toEqual([
     '2 type errors (graded anyway):',
-    `  ${LAB}/client.ts:${line}:14: ` + "Type 'string' is not assignable to type 'number'.",
+    `  ${LAB}/client.ts:${line}:14: Type 'string' is not assignable to type 'number'.`,
     `  ${LAB}/client.ts:${line + 1}:24 (inside f): Cannot find name 'process'.`,
   ]);
   expect(out).toContain('RPC: 25/25');
