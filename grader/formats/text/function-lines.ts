@@ -34,8 +34,8 @@ function sourceLines(
 }
 
 /**
- * Formats a function's name, and the arguments and executed lines of its first call in `calls`. If there isn't room for every line,
- * those with recorded values take priority.
+ * Formats a function's name, and the arguments and executed lines of the first of its `calls`. If
+ * there isn't room for every line, those with recorded values take priority.
  */
 export function functionLines(
   run: FunctionRun,

@@ -1,7 +1,7 @@
 /**
- * Finds the loop that caused a hang. The watchdog stops a program anywhere, often in a function that
- * the loop calls. So a *probe* reruns the seed with *guards* (iteration counters), which stop at the
- * loop's head. A probe changes only the location in the report, never a verdict.
+ * Finds the loop that caused a hang. The watchdog stops a program anywhere, often in a function
+ * that the loop calls. So a *probe* reruns the seed with *guards* (iteration counters), which stop
+ * at the loop's head. A probe changes only the location in the report, never a verdict.
  */
 import { SUBMISSION_FILE } from '../../loader/evaluate.ts';
 import type { RunTask, Task } from '../protocol.ts';
