@@ -61,7 +61,7 @@ async function runNewMutants(labs: readonly Lab[]): Promise<number[]> {
 }
 
 /** Regenerates every generated file except the originals, or only those that `labs` affect. */
-async function regenerateFiles(labs: readonly Lab[]): Promise<number> {
+async function regenerateFiles(labs: readonly Lab[], settings: readonly string[]): Promise<number> {
   // Stop if the skeletons were edited. The docs quote them, and would pick up a student's work.
   if ((await runCommand('check', 'originals')) !== 0) {
     console.error('Nothing was updated.');
@@ -72,7 +72,7 @@ async function regenerateFiles(labs: readonly Lab[]): Promise<number> {
   return Math.max(
     ...(await runNewMutants(labs.length > 0 ? labs : LABS)),
     await runCommand('check', 'snippets', 'figures', 'mutants', 'story-api', 'commands', '--fix'),
-    await runTests([COURSE_TESTS, ...tests, '--update'], labs),
+    await runTests([COURSE_TESTS, ...tests, '--update', ...settings], labs),
   );
 }
 
@@ -88,7 +88,10 @@ export async function testCommand({ words: args }: CommandLine<'test'>): Promise
     return (await import('../../tools/windows/test-on-windows.ts')).testOnWindows(args.slice(1));
   const labs = LABS.filter(({ id }) => args.includes(id));
   const others = args.filter((arg) => !labs.some(({ id }) => id === arg));
-  if (['--update', '-u'].includes(others.join(' '))) return regenerateFiles(labs);
+  // An option that selects tests, or a word, leaves `--update` to vitest.
+  const settings = others.filter((arg) => /^--(?!update$|project|testNamePattern)/.test(arg));
+  if (['--update', '-u'].includes(others.filter((arg) => !settings.includes(arg)).join(' ')))
+    return regenerateFiles(labs, settings);
   const hasProject = args.some((arg) => arg.startsWith('--project'));
   const isQuick = !hasProject && args.every((arg) => arg.startsWith('-'));
   const project = hasProject ? [] : [isQuick ? '--project=quick' : COURSE_TESTS];
