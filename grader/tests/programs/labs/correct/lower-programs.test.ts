@@ -1,0 +1,59 @@
+/** A lab with full marks must never cost points in a later lab. */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { finishGrade, grade } from '../../../../engine/grade.ts';
+import {
+  listAlternates,
+  listCorrectPrograms,
+  variants,
+} from '../../../../engine/programs/implementations.ts';
+import { openKeepingHost } from '../../../support/open-one-host.ts';
+import { TESTED_LABS } from '../../../support/tested-labs.ts';
+import { describeFailure } from '../describe-failure.ts';
+
+/**
+ * CI runs one seed of two scenarios for each pair, and different pairs get different scenarios.
+ * PAIR_SEEDS=1 runs one seed of every scenario, and PAIR_SEEDS=all grades each pair in full.
+ */
+const { PAIR_SEEDS } = process.env;
+/** The scenarios that depend most on what the lower lab may choose, and always run on it. */
+const ALWAYS = {
+  batches: ['5b-one-group-is-down'], // Its clerk routes several requests at once.
+  'choice-batching-replica': ['5b-names', '5b-under-way'], // It applies a batch at one index.
+};
+
+const listPairs = (lab) =>
+  listCorrectPrograms(lab)
+    .filter(({ isModel }) => isModel)
+    .flatMap(({ name, entry }) =>
+      lab.lower.flatMap((lower) =>
+        [...listAlternates(lower), ...variants(lower)].map((base) => ({
+          title: `${name} on ${lower.id} ${base.name}`,
+          entry,
+          base: base.entry,
+          always: ALWAYS[base.name.replace(/.*\//, '')] ?? [],
+        })),
+      ),
+    )
+    .map((pair, i) => [pair.title, pair, i]);
+
+describe.each(TESTED_LABS.filter(({ lower }) => lower.length > 0))('$id', (lab) => {
+  let pool;
+  beforeAll(async () => void (pool = await openKeepingHost(lab)));
+  afterAll(() => pool.workers.end());
+
+  test.each(listPairs(lab))('%s', async (_, { entry, base, always }, i) => {
+    const ids = pool.suite.map(({ id }) => id);
+    const sample = [ids[(2 * i) % ids.length], ids[(2 * i + 1) % ids.length]];
+    const run = async (only, seeds) =>
+      (await finishGrade(grade({ target: { lab }, entry, base, only, seeds }, pool))).rows;
+    const rows = [
+      ...(await run(PAIR_SEEDS ? ids : sample, PAIR_SEEDS === 'all' ? undefined : 1)),
+      ...(always.length > 0 ? await run(always) : []),
+    ];
+    // A single seed may miss a coverage condition, so such a scenario gets its default seeds.
+    const missed = rows.filter(({ verdict }) => verdict === 'vacuous');
+    const again = missed.length > 0 ? await run(missed.map(({ id }) => id)) : [];
+    const results = [...rows.filter((row) => !missed.includes(row)), ...again];
+    expect(results.flatMap(describeFailure)).toEqual([]);
+  });
+});
