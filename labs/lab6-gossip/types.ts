@@ -75,8 +75,8 @@ export type Start = (env: Env<any, any>, config: ReplicaConfig) => Replica;
 
 /**
  * The time limit for writes to spread, in ms. Replicas are *connected* if they are up and joined by
- * a path of two-way links, possibly through other replicas. After staying connected this long with
- * no other faults, each must have every write that any of them had at the start.
+ * a path of at most four two-way links. After this much calm, during which other replicas and links
+ * may stay down, a replica must have every write that a connected replica had at the start.
  */
 export const SPREAD_TIME: Millis = 30_000;
 

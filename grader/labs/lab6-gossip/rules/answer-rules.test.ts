@@ -188,9 +188,21 @@ describeRule(
 
 const cutOffTea: Run = (run) => run.write('n1', add('tea'), { answer: 'crash' }).tell('n1', 'n2');
 
+/** Adds tea at one end of a chain of replicas, and misses it at the other end 30 s later. */
+const missAtEndOfChain =
+  (length: number): Run =>
+  (run) => {
+    const chain = Array.from({ length }, (_, i) => `n${i + 1}`);
+    for (const node of chain.slice(3)) run.start(node);
+    for (const [i, node] of chain.slice(0, -2).entries())
+      run.begin({ kind: 'halves', groups: [[node], chain.slice(i + 2)] });
+    return tea(run).wait(SPREAD).read(`n${length}`, CART, []);
+  };
+
 describeRule(
   'spreads',
   [
+    ['an add has not crossed a chain of five', missAtEndOfChain(5)],
     ['an add is missing after 30 s', (run) => tea(run).wait(SPREAD).read('n2', CART, [])],
     [
       'an increment is missing after 30 s',
@@ -218,6 +230,7 @@ describeRule(
     ],
   ],
   [
+    ['an add has not crossed a chain of six', missAtEndOfChain(6)],
     [
       'the write is less than 30 s old',
       (run) => tea(run.wait(SPREAD)).wait(29_000).read('n2', CART, []),

@@ -13,7 +13,10 @@ const CLEAN_FAULTS: ReadonlySet<FaultKind['kind']> = new Set([
   'ring',
 ]);
 
-/** Tracks which replicas have been connected for SPREAD_TIME with no other faults. */
+/** The longest path that a write must cross within SPREAD_TIME: a chain of five replicas. */
+const MAX_LINKS = 4;
+
+/** Tracks which replicas have been connected during SPREAD_TIME of calm. */
 export class Connections {
   readonly #faultsInForce: GossipContext['faultsInForce'];
   /**
@@ -57,8 +60,13 @@ export class Connections {
     const links = faults.flatMap((fault) => linksCutBy(fault, [...this.#isUp.keys()]));
     const cuts = new Set(links.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]));
     const group = new Set([node]);
-    for (const a of group)
-      for (const [b, isUp] of this.#isUp) if (isUp && !cuts.has(`${a} ${b}`)) group.add(b);
+    let farthest = [node];
+    for (let length = 1; length <= MAX_LINKS; length++) {
+      const isNext = (b: NodeId): boolean =>
+        !group.has(b) && farthest.some((a) => !cuts.has(`${a} ${b}`));
+      farthest = [...this.#isUp].flatMap(([b, isUp]) => (isUp && isNext(b) ? [b] : []));
+      for (const b of farthest) group.add(b);
+    }
     return [...group];
   }
 }

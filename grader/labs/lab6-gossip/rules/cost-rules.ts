@@ -66,7 +66,7 @@ export class CostRules extends Rules<GossipContext> implements Monitor {
     const excess = this.#findExcess(name);
     if (!excess) return;
     const text =
-      `The ${name} delay until all replicas showed an add was ${excess.cost} ms; ` +
+      `The ${name} delay until all running replicas showed an add was ${excess.cost} ms; ` +
       `the limit is ${excess.limit} ms.`;
     this.report('visible-soon', example.read.node, text, proveDelay(example));
   }

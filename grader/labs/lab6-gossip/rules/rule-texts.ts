@@ -68,7 +68,8 @@ const table = [
   },
   {
     id: 'spreads',
-    sentence: "Replicas that stay connected for 30 s, even indirectly, have each other's writes.",
+    sentence:
+      "After 30 s of calm, connected replicas have each other's writes, even if others are down.",
     from: 'A',
     judgesSpeed: true,
     note: `${GOSSIP}#compare-and-repair`,
@@ -107,11 +108,11 @@ const table = [
     note: `${GOSSIP}#send-only-news`,
     question:
       'What grows with the number of writes or replicas? How much of it does the receiver ' +
-      'already have, and what could be batched?',
+      'already have, what could be batched, and how often do your periodic loops send?',
   },
   {
     id: 'visible-soon',
-    sentence: 'All replicas show a write within the time that the scenario allows.',
+    sentence: 'All running replicas show a write within the time that the scenario allows.',
     from: 'D',
     isEfficiencyRule: true,
     needsWholeRun: true,

@@ -1,7 +1,25 @@
 import { defineScenario } from '#kit/lab6';
+import { MAX_TEXT, type Change } from '../../../../labs/lab6-gossip/types.ts';
 
 /** A run may have 200 writes. This leaves two for the final check. */
 const WRITES = 198;
+
+/**
+ * Names the key of the ith write. The keys differ, so that a token that lists them is too large.
+ * One of them takes 1,200 bytes as JSON, so a token can't always carry even a single write.
+ */
+const keyOf = (i: number): string => (i === 55 ? '\u0001'.repeat(MAX_TEXT) : `r${i}`);
+
+/** The ith write of a run, for each data type. Each remove follows the add that it supersedes. */
+const WORKLOADS = {
+  register: (i) => ({ kind: 'put', key: keyOf(i), value: 'x' }),
+  counter: (i) => ({ kind: 'increment', key: keyOf(i), by: i }),
+  cart: (i) => {
+    const kind = i % 2 === 0 ? 'remove' : 'add';
+    const pair = kind === 'add' ? i : i - 1;
+    return { kind, key: keyOf(pair), value: `item number ${pair}` };
+  },
+} as const satisfies Record<string, (i: number) => Change>;
 
 export default defineScenario({
   steps: ['C1'],
@@ -13,13 +31,13 @@ export default defineScenario({
   seeds: 3,
   extraRules: ['within-budget'],
   async run(story) {
-    const replicas = story.startReplicas(3);
+    const changeOf = WORKLOADS[story.vary('data type', ['register', 'counter', 'cart'] as const)];
+    const replicas = story.startReplicas(story.vary('replicas', [3, 3, 5]));
     const [a, b] = replicas;
     story.nemesis.isolate(a);
     let confirmed = 0;
-    // Use a different key for each write, so that a token that lists keys exceeds the size limit.
     for (let i = 1; i <= WRITES; i++) {
-      if ((await story.put(a, `r${i}`, 'x', i % 10 === 0 ? 'bob' : 'alice')) === 'done')
+      if ((await story.write(a, changeOf(i), i % 10 === 0 ? 'bob' : 'alice')) === 'done')
         confirmed++;
       if (i % (WRITES / 2) === 0) await story.restart(a);
     }
@@ -29,7 +47,7 @@ export default defineScenario({
     story.nemesis.endAllFaults();
     await story.sleep(31_000);
     await story.read(b, 'r1', 'alice');
-    // No other scenario limits token size, so also check growth from reads and switching replicas.
-    for (let i = 1; i <= WRITES; i++) await story.read(story.dice.pick(replicas), `r${i}`, 'carol');
+    // Reads and switching replicas can also make a token grow.
+    for (const query of story.queries) await story.read(story.dice.pick(replicas), query, 'carol');
   },
 });

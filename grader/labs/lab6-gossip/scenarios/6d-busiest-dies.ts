@@ -10,7 +10,7 @@ export default defineScenario({
   seeds: 2,
   network: DISTANT_LINK,
   extraRules: ['within-budget', 'visible-soon'],
-  ...limitCosts({ messages: 15, longest: 15_000 }, { messages: 4.3, longest: 5403 }),
+  ...limitCosts({ messages: 15, longest: 15_000 }, { messages: 5.6, longest: 3203 }),
   async run(story) {
     const { median } = await runLoad(story, { crashesBusiest: true });
     story.witness('timed', median !== undefined);

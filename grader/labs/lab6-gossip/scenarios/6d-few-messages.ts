@@ -12,7 +12,7 @@ export default defineScenario({
   extraRules: ['within-budget', 'visible-soon'],
   ...limitCosts(
     { messages: 15, bytes: 30_000, median: 1200, longest: 2500 },
-    { messages: 7.3, bytes: 5509, median: 340, longest: 380 },
+    { messages: 8.8, bytes: 6185, median: 340, longest: 381 },
   ),
   async run(story) {
     const { median } = await runLoad(story);

@@ -12,7 +12,7 @@ export default defineScenario({
   extraRules: ['within-budget', 'visible-soon'],
   ...limitCosts(
     { messages: 10, bytes: 30_000, median: 400, longest: 600 },
-    { messages: 7.3, bytes: 5434, median: 330, longest: 380 },
+    { messages: 8.8, bytes: 6199, median: 321, longest: 380 },
   ),
   async run(story) {
     const { median } = await runLoad(story);

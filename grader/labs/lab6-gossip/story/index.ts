@@ -14,6 +14,7 @@ export { GossipStory, type ReadResult, type WriteResult } from './gossip-story.t
 export { DISTANT_LINK, limitCosts, measureCosts, runLoad, type LoadOptions } from './load.ts';
 export { healAndConverge, untilConverged } from './convergence.ts';
 export { setUpReplicas, type SetupOptions } from './setup.ts';
+export { waitInSlowChain } from './slow-chain.ts';
 export { runSwarm, type SwarmOptions } from './swarm.ts';
 export { endBeforeArrival, endOneOfTwins } from './merge-stories.ts';
 export { crashAfterUnusualSaves } from './unusual-saves.ts';

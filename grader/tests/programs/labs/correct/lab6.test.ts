@@ -1,3 +1,6 @@
 import { testCorrectPrograms } from './shared-tests.ts';
 
-testCorrectPrograms('lab6');
+testCorrectPrograms('lab6', [
+  ['6c-many-restarts', 'variants/part-c/choice-id-per-restart.ts'],
+  ['6d-chain-among-many', 'released'],
+]);
