@@ -1,5 +1,5 @@
 import { defineScenario } from '#kit/lab6';
-import { MAX_TEXT, type Change } from '../../../../labs/lab6-gossip/types.ts';
+import type { Change } from '../../../../labs/lab6-gossip/types.ts';
 
 /** A run may have 200 writes. This leaves two for the final check. */
 const WRITES = 198;
@@ -8,7 +8,7 @@ const WRITES = 198;
  * Names the key of the ith write. The keys differ, so that a token that lists them is too large.
  * One of them takes 1,200 bytes as JSON, so a token can't always carry even a single write.
  */
-const keyOf = (i: number): string => (i === 55 ? '\u0001'.repeat(MAX_TEXT) : `r${i}`);
+const keyOf = (i: number): string => (i === 55 ? '\u0001'.repeat(200) : `r${i}`);
 
 /** The ith write of a run, for each data type. Each remove follows the add that it supersedes. */
 const WORKLOADS = {

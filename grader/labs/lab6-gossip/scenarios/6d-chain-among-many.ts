@@ -1,5 +1,4 @@
 import { defineScenario, waitInSlowChain } from '#kit/lab6';
-import { MAX_TEXT } from '../../../../labs/lab6-gossip/types.ts';
 
 export default defineScenario({
   steps: ['D2'],
@@ -23,7 +22,7 @@ export default defineScenario({
     // A backlog needs many datagrams, because each of these characters takes 6 bytes as JSON.
     const backlog = story.vary('backlog', [0, 598, 0, 50, 0]);
     for (let i = 0; i < backlog; i++)
-      await story.add(i % 2 ? last : first, `cart${i % 40}`, `item${i}`.padEnd(MAX_TEXT, '\u0001'));
+      await story.add(i % 2 ? last : first, `cart${i % 40}`, `item${i}`.padEnd(200, '\u0001'));
     await story.add(first, 'basket', 'tea');
     await story.add(last, 'basket', 'jam');
     // Restarts erase the outboxes, and shift the replicas' timers against each other.

@@ -17,12 +17,12 @@ export type Write = {
 type Entry = { readonly write: Write; readonly value: Text };
 
 function covers(later: Entry, earlier: Entry): boolean {
-  return later.write.before[earlier.write.origin]! >= earlier.write.sequence;
+  return (later.write.before[earlier.write.origin] ?? 0) >= earlier.write.sequence;
 }
 
 function append(entries: Map<Key, Entry[]>, key: Key, entry: Entry): void {
   if (!entries.has(key)) entries.set(key, []);
-  entries.get(key)!.push(entry);
+  entries.get(key)?.push(entry);
 }
 
 function distinctValues(entries: readonly Entry[]): Text[] {
