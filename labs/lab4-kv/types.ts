@@ -49,7 +49,7 @@ export interface KvProtocol {
   ClientRequest(args: ClientRequestArgs): ClientRequestReply;
   /** C3. Returns a client ID that no other client ever gets. Before C3, a clerk picks its own. */
   RegisterClient(args: {}): RegisterClientReply;
-  /** D2. Sent between servers. Returns the leader's `raft.readIndex()`, or null if undefined. */
+  /** D2. Sent between servers. Returns the leader's read index, or null if there is none. */
   ReadIndex(args: {}): { index: Index | null };
 }
 
@@ -68,9 +68,12 @@ export type Store = {
 
 /** A deterministic state machine. Only commands from the log change its state. */
 export interface Machine {
-  /** Executes a committed command and returns its result. */
+  /**
+   * Executes a committed command and returns its result. `index` is that of the log entry, so if a
+   * replica batches commands, several calls in a row have the same index.
+   */
   apply(index: Index, command: Plain): Plain;
-  /** C1. Returns the entire state. */
+  /** C1. Returns the entire state. Called only between log entries, never within a batch. */
   snapshot(): Plain;
   /** C1. Replaces the state with a snapshot's data. */
   restore(data: Plain): void;
@@ -87,7 +90,7 @@ export interface Replica {
   submit(command: Plain): Promise<Submitted>;
   /** D1. Returns the result of `raft.readIndex()`. */
   readIndex?(): Promise<Index | undefined>;
-  /** D1. Resolves when the machine has applied the entry at `index`. */
+  /** D1. Resolves when the machine has applied the entry at `index`, or restored it. */
   waitUntilApplied?(index: Index): Promise<void>;
   /** D3. The index of the last entry that the state machine has applied. */
   readonly lastApplied?: Index;
@@ -139,6 +142,7 @@ export interface Clerk {
   /** Executes one operation. Never rejects. Callers wait for each call before making the next. */
   call(operation: Operation, options?: CallOptions): Promise<Outcome>;
 }
+/** A clerk may have several RPCs pending at once, even before a call or after it has returned. */
 export type CreateClerk = (env: ClerkEnv, servers: readonly NodeId[]) => Clerk;
 
 export const DEADLINE: Millis = 10_000;

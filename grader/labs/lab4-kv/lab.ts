@@ -53,6 +53,7 @@ export const lab4: LabManifest = {
         '4b-partitions',
         '4b-swarm',
       ],
+      unscored: ['4b-slow-network'],
     },
     {
       id: 'C',
@@ -93,6 +94,7 @@ export const lab4: LabManifest = {
         '4d-old-copies',
         '4d-swarm',
       ],
+      unscored: ['4d-slow-reads', '4d-index-outlives-leader', '4d-first-after-restart'],
       challenge: true,
     },
   ],

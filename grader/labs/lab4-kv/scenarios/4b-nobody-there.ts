@@ -1,4 +1,4 @@
-import { defineScenario, matchClientRequests, type KvStory } from '#kit/lab4';
+import { defineScenario, matchClientRequests, restartRunning, type KvStory } from '#kit/lab4';
 import { drawDuration, isNthSeed } from '#kit/wide';
 
 export default defineScenario({
@@ -35,9 +35,19 @@ export default defineScenario({
     await story.append('c4');
     // No server saw c3's first call, so its sequence numbers have a gap.
     await story.put('c3');
+    if (isNthSeed(story, 3)) await callWithoutLeader(story);
     await callDuringOutage(story);
   },
 });
+
+/** Every server refuses at once, so most of these deadlines fall into a pause between retries. */
+async function callWithoutLeader(story: KvStory): Promise<void> {
+  const match = { from: story.serverIds, to: story.serverIds };
+  const silence = story.nemesis.beginFault({ kind: 'block', match });
+  await restartRunning(story);
+  for (const within of [510, 570, 630, 690]) await story.get('c1', { within });
+  silence.end();
+}
 
 /** A clerk must keep retrying, with a bounded backoff, however long the servers are down. */
 async function callDuringOutage(story: KvStory): Promise<void> {

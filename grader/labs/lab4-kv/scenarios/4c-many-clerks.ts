@@ -8,6 +8,21 @@ async function registerHundreds(story: KvStory): Promise<void> {
   await repeatInBatches(OVER_256, 4, (clerk) => story.put('c2', { clerk, key: `k${clerk % 4}` }));
 }
 
+/**
+ * Drops the replies to successful registrations, so that the clerks keep opening sessions that they
+ * never use. The clerks whose sessions have expired are still registering at their deadlines.
+ */
+async function registerInVain(story: KvStory): Promise<void> {
+  const lost = story.nemesis.drop({
+    kind: 'rpc-reply',
+    method: 'RegisterClient',
+    times: 400,
+    where: (message) => (message as { reply?: { status?: string } }).reply?.status === 'ok',
+  });
+  await repeatInBatches(CLERKS, CLERKS, (clerk) => story.get('c1', { clerk, within: 4500 }));
+  lost.lift();
+}
+
 export default defineScenario({
   steps: ['C3'],
   points: 2,
@@ -15,17 +30,20 @@ export default defineScenario({
   note: '18-replicated-kv#forget',
   cites: 'Ongaro, dissertation, §6.3',
   shape: 'story',
-  extraRules: ['forgets-old-sessions'],
+  extraRules: ['forgets-old-sessions', 'snapshot-is-small', 'log-stays-short', 'ends-by-deadline'],
   witnesses: { all: 'every clerk made two calls' },
   async run(story) {
     await useSessionsAlone(story, { opens: CLERKS });
     story.startServers(varyClusterSize(story));
     story.startClients(['c1'], CLERKS);
     await story.waitForLeader();
-    for (let clerk = 0; clerk < CLERKS; clerk++) await story.put('c1', { clerk });
+    const call = (clerk: number) =>
+      isNthSeed(story, 3) ? story.get('c1', { clerk }) : story.put('c1', { clerk });
+    for (let clerk = 0; clerk < CLERKS; clerk++) await call(clerk);
     // Go in reverse, so that the surviving sessions are used before new registrations evict them.
-    for (let clerk = CLERKS - 1; clerk >= 0; clerk--) await story.put('c1', { clerk });
+    for (let clerk = CLERKS - 1; clerk >= 0; clerk--) await call(clerk);
     story.witness('all');
     if (isNthSeed(story, 2)) await registerHundreds(story);
+    if (isNthSeed(story, 4)) await registerInVain(story);
   },
 });

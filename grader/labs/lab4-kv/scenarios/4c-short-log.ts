@@ -33,6 +33,14 @@ export default defineScenario({
     });
     cut.end();
     await write('c1', 'other');
+    // Operations that change nothing are log entries too.
+    const repeat = story.vary('no change', [
+      undefined,
+      () => story.get('c1', { key: 'k0' }),
+      () => story.cas('c1', 'other', 'never', { key: 'k0' }),
+      undefined,
+    ]);
+    if (repeat) for (let i = 0; i < 90; i++) await repeat();
     // Compaction must also continue after a restart.
     if (!story.vary('restart', [false, false, false, true])) return;
     story.crash(away);

@@ -1,4 +1,5 @@
 import { defineScenario, type StoryCall } from '#kit/lab4';
+import { isNthSeed } from '#kit/wide';
 
 /** Long enough to ask each server, even for a clerk that waits 2 seconds for each reply. */
 const SESSION_READ: StoryCall = { read: 'session', within: 5000 };
@@ -10,7 +11,7 @@ export default defineScenario({
   note: '18-replicated-kv#session-reads',
   cites: 'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994)',
   shape: 'story',
-  extraRules: ['answers-session-reads', 'ends-by-deadline'],
+  extraRules: ['answers-session-reads', 'ends-by-deadline', 'reads-write-nothing'],
   witnesses: {
     minority: 'a session read was answered by a server without a majority',
     behind: 'a clerk could reach only a server that lacked what the clerk had read or written',
@@ -33,6 +34,7 @@ export default defineScenario({
     };
 
     await story.put('c1');
+    if (isNthSeed(story, 2)) for (let i = 0; i < 20; i++) await story.get('c1', SESSION_READ);
     await catchUp();
     const away = nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
     await story.put('c2');

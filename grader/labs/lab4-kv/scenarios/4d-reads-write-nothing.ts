@@ -1,4 +1,5 @@
 import { defineScenario, varyClusterSize } from '#kit/lab4';
+import { repeatInBatches } from '#kit/wide';
 
 export default defineScenario({
   steps: ['D1'],
@@ -17,9 +18,16 @@ export default defineScenario({
     const leader = await story.waitForLeader();
     if (leader === undefined) return;
     await story.askPut('c1', leader);
+    const ask = () => story.askGet('c2', leader);
+    const { read, together } = story.vary('reads', [
+      { read: ask, together: 1 },
+      { read: () => story.get('c2'), together: 1 },
+      { read: ask, together: 5 },
+    ]);
     let answered = 0;
-    for (let i = 0; i < 50; i++)
-      if ((await story.askGet('c2', leader))?.status === 'ok') answered++;
+    await repeatInBatches(50, together, async () => {
+      if ((await read())?.status === 'ok') answered++;
+    });
     story.witness('answered', answered === 50);
   },
 });

@@ -32,6 +32,7 @@ export {
 export { CatchUpRule } from '../rules/progress/catch-up-rule.ts';
 export { askUntilAnswered, endFaults, putUntilAnswered, requireCatchUp } from './check-store.ts';
 export { deliverLateRequests, keepLateRequests, varyClusterSize, varyRecovery } from './setup.ts';
+export { crashMinority, restartRunning, varyLatency } from './edges.ts';
 export { StoreClient } from './crash-test-client.ts';
 export { createClientView } from './client-view.ts';
 export {

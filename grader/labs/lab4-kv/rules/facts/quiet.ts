@@ -1,10 +1,10 @@
-/** Tracks the leader, and how long the cluster has been healthy (a majority up, and no faults). */
+/** Tracks the leader, and how long the cluster has been calm with a majority up. */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { isFromLeader, messageTerm } from '#kit/lab3';
 import { QuietPeriodTracker } from '../../../../kit/quiet-period.ts';
 import type { RunFacts } from './run-facts.ts';
 
-/** A server that has been acting as leader, with no faults, starting at time `since`. */
+/** A server that has been acting as leader on a calm network, starting at time `since`. */
 export type Leader = {
   readonly node: NodeId;
   readonly term: number;
@@ -27,7 +27,7 @@ export class ClusterQuiet extends QuietPeriodTracker {
   }
 
   /**
-   * When the fault-free period began. Undefined while a server is isolated, because this lab's time
+   * When the calm period began. Undefined while a server is isolated, because this lab's time
    * limits assume that every server is reachable.
    */
   override get since(): Millis | undefined {

@@ -172,7 +172,8 @@ class RecoveryRules implements Monitor {
       return this.#context.after(remaining, () => this.#expectReturn(call, expiry, limit));
     const text =
       `${node} received session-expired, and its ${formatOperation(operation)} has been pending ` +
-      `for ${formatMs(now - invoked.at)}. Without faults, the limit is ${formatMs(MAX_CALL_TIME)}.`;
+      `for ${formatMs(now - invoked.at)}. On a calm network, the limit is ` +
+      `${formatMs(MAX_CALL_TIME)}.`;
     const evidence = [
       cite(expiry, `receives session-expired from ${expiry.from}`),
       cite(invoked, `calls ${formatOperation(operation)}`),
@@ -197,7 +198,7 @@ class RecoveryRules implements Monitor {
     if (this.#failedCalls.length < MAX_UNKNOWN_CALLS) return;
     const text =
       `${invoked.node}'s clerk ${target} returned unknown ${MAX_UNKNOWN_CALLS} times in a row, ` +
-      'although there were no faults and no other calls.';
+      'although the network was calm and there were no other calls.';
     const evidence = this.#failedCalls.map((one) =>
       cite(one.returned, `${formatOperation(one.operation)} returns unknown`),
     );

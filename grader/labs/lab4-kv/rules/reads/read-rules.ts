@@ -95,7 +95,7 @@ class ReadEntries extends RulesWithFacts<Context, RunFacts> {
     if (this.#entries <= MAX_OTHER_ENTRIES || this.#entries * 2 <= this.#reads) return;
     const text =
       `${node} proposed entry ${where.index} while only reads were pending. That makes ` +
-      `${this.#entries} such entries for ${this.#reads} reads, without any fault.`;
+      `${this.#entries} such entries for ${this.#reads} reads, on a calm network.`;
     this.report('reads-write-nothing', node, text, [
       cite(read.event, `receives ${read.read}`),
       cite(event, `proposes entry ${where.index}`),
@@ -125,7 +125,7 @@ function checkServer({ report }: Context, quiet: ClusterQuiet, call: StoreCall):
   if (Math.max(leader.since, since) + SETTLING_TIME > at) return;
   const text =
     `${askedServer} replied ${status} to ${describeCall(call)}, although ${leader.node} has led ` +
-    `term ${leader.term} without a fault since ${formatMs(leader.since)}.`;
+    `term ${leader.term} on a calm network since ${formatMs(leader.since)}.`;
   report('every-server-reads', askedServer, text, [
     cite(leader.event, `leads term ${leader.term}`),
     calledProof(call),

@@ -87,7 +87,7 @@ describe('every-server-reads', () => {
     run.end(run.ask('c1', 'n2', get()), reply);
     expect(run.brokenRules).toEqual(['every-server-reads']);
     expect(run.violations[0]).toMatchObject({ node: 'n2' });
-    expect(run.violations[0]?.text).toContain('n1 has led term 1 without a fault since 300 ms');
+    expect(run.violations[0]?.text).toContain('n1 has led term 1 on a calm network since 300 ms');
   });
 
   test('a follower may reject a write, or fail a read while the leader is new', () => {

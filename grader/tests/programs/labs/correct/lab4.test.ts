@@ -1,3 +1,8 @@
 import { testCorrectPrograms } from './shared-tests.ts';
 
-testCorrectPrograms('lab4');
+testCorrectPrograms('lab4', [
+  ['4b-slow-network', 'variants/parts-a-to-d/chattiest.ts'],
+  ['4d-slow-reads', 'mutants/d2-followers-refuse.ts'],
+  ['4d-index-outlives-leader', 'released'],
+  ['4d-first-after-restart', 'released'],
+]);

@@ -1,0 +1,17 @@
+/** The store that the hints describe, with nothing added. */
+import { createClerk } from './clerk.ts';
+import { startWith } from '../../../../../labs/lab4-kv/node.ts';
+import { createReadIndexServer } from './reads.ts';
+import { createReplica } from './replica.ts';
+import { createServer } from './server.ts';
+import { kv } from './sessions.ts';
+import { store } from './store.ts';
+
+export const start = startWith({
+  store,
+  createReplica,
+  kv,
+  createServer,
+  createClerk,
+  createReadIndexServer,
+});

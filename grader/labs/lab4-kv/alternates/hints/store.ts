@@ -1,0 +1,34 @@
+/** The four operations on plain data, without replication. */
+import type { Answer, Operation, Store, Value } from '../../../../../labs/lab4-kv/types.ts';
+
+/** Maps keys to values. Note that even `{}` inherits a `constructor` property. */
+type Data = { readonly [key: string]: string };
+
+function newValue(old: Value, operation: Operation): Value {
+  switch (operation.op) {
+    case 'get':
+      return old;
+    case 'put':
+      return operation.value;
+    case 'append':
+      return (old ?? '') + operation.value;
+    case 'cas':
+      return old === operation.expected ? operation.value : old;
+  }
+}
+
+/** Returns the new data and the key's previous value. Must not modify `data`. */
+function execute(data: Data, operation: Operation): { state: Data; answer: Answer } {
+  const { key } = operation;
+  const old = Object.hasOwn(data, key) ? (data[key] ?? null) : null;
+  const value = newValue(old, operation);
+  if (value !== null) return { state: { ...data, [key]: value }, answer: old };
+  const rest = { ...data };
+  delete rest[key];
+  return { state: rest, answer: old };
+}
+
+export const store: Store = {
+  empty: {},
+  execute: (state, operation) => execute(state as Data, operation),
+};

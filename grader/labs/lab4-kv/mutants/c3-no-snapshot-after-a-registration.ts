@@ -1,0 +1,25 @@
+import { defineMutant } from '#kit/mutant';
+import type { Index } from '#lab3';
+import { LogReplica, type TaggedCommand } from '../../../../solutions/lab4-kv/replica.ts';
+import { startWithReplica } from './shared/start-with.ts';
+
+export const declaration = defineMutant({
+  mistake: 'A server never takes a snapshot after it applies a registration.',
+  killers: ['4c-many-clerks'],
+  rule: 'log-stays-short',
+});
+
+class Mutant extends LogReplica {
+  declare entry: string;
+
+  protected override apply(index: Index, tagged: TaggedCommand): void {
+    this.entry = JSON.stringify(tagged);
+    super.apply(index, tagged);
+  }
+
+  protected override isSnapshotDue(index: Index): boolean {
+    return !this.entry.includes('"register"') && super.isSnapshotDue(index);
+  }
+}
+
+export const start = startWithReplica(Mutant);

@@ -1,0 +1,27 @@
+import { crashMinority, defineScenario, restartRunning, varyLatency } from '#kit/lab4';
+
+export default defineScenario({
+  steps: ['D3'],
+  points: 0,
+  title: 'a read is answered even if it is the first request after all servers restart.',
+  note: '18-replicated-kv#session-reads',
+  shape: 'story',
+  witnesses: { answered: 'a read was answered after the restart' },
+  async run(story) {
+    story.startReadIndexServers(story.vary('cluster size', [3, 5, 2, 4, 5]));
+    story.startClients(['c1']);
+    varyLatency(story);
+    const leader = (await story.waitForLeader()) ?? 'n1';
+    const writes = story.dice.pick([0, 0, 65]);
+    await Promise.all(Array.from({ length: writes }, () => story.askPut('c1', leader)));
+    await story.put('c1');
+    if (story.dice.chance(0.5)) crashMinority(story);
+    await restartRunning(story);
+    const options = story.vary('first read', [
+      { read: 'session' },
+      { read: 'session' },
+      {},
+    ] as const);
+    story.witness('answered', (await story.get('c1', options)).status === 'ok');
+  },
+});
