@@ -1,4 +1,4 @@
-/** Builds traces of calls for the rule tests. Messages are omitted: the rules don't read them. */
+/** Builds traces of calls for the rule tests. Messages are omitted: no verdict depends on them. */
 import { describe, expect, test } from 'vitest';
 import type { NodeId, Plain } from '#harness';
 import type { Fault } from '../../../../labs/lab7-project/types.ts';

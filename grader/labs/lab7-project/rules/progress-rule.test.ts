@@ -1,4 +1,7 @@
-import { describeRule, type HandWrittenCalls } from './hand-written-run.ts';
+import { expect, test } from 'vitest';
+import { chooseAdvice } from '../../../kit/monitor.ts';
+import { describeRule, HandWrittenCalls } from './hand-written-run.ts';
+import { ruleTexts } from './rule-texts.ts';
 
 const ask = (run: HandWrittenCalls) => run.ask('n1', 'get', 'x');
 const without = (run: HandWrittenCalls, ...nodes: string[]) => {
@@ -64,3 +67,24 @@ describeRule(
     ]),
   ],
 );
+
+const deliver = (run, from, node, call, args) =>
+  run.emit({ type: 'deliver', from, node, message: { kind: 'rpc', method: 'Ask', call, args } });
+const RETRIES = /which line retries/;
+
+test.each([
+  ['nothing happens', () => {}, RETRIES],
+  ['its server repeats one request', (run, i) => deliver(run, 'n1', 'n2', i, 0), RETRIES],
+  ['only other servers work', (run, i) => deliver(run, 'n2', 'n3', i, i), RETRIES],
+  ['its server works at first', (run, i) => i < 15 && deliver(run, 'n1', 'n2', i, i), RETRIES],
+  ['other calls return at first', (run, i) => i < 15 && run.put('n2', 'a'), RETRIES],
+  ['its server sends new requests', (run, i) => deliver(run, 'n1', 'n2', i, i), /^Is it advancing/],
+  ['its server gets new requests', (run, i) => deliver(run, 'n2', 'n1', i, i), /^Is it advancing/],
+  ['other calls keep returning', (run) => run.put('n2', 'a'), /^Is this call queued/],
+])('the question about a late call fits a run in which %s', (_, act, question) => {
+  const run = ask(new HandWrittenCalls().claim([]).calm());
+  for (let i = 0; i < 34; i++) act(run.wait(300), i);
+  expect(run.violations).toHaveLength(1);
+  const rule = ruleTexts.find(({ id }) => id === 'majority-answers');
+  expect(chooseAdvice(rule, run.violations[0]).question).toMatch(question);
+});

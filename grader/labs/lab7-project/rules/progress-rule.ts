@@ -1,6 +1,6 @@
 /**
- * Checks the rule `majority-answers`. A shrunk run or a custom story may declare a fault-free
- * period while faults remain, so this monitor verifies that enough servers are up and connected.
+ * Checks the rule `majority-answers`. A shrunk run or a custom story may declare a calm period
+ * while faults remain, so this monitor verifies that enough servers are up and connected.
  */
 import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import { ANSWER_TIME } from '../../../../labs/lab7-project/types.ts';
@@ -8,8 +8,9 @@ import { isDisturbance } from '../../../kit/disturbances.ts';
 import type { Monitor, MonitorContext } from '../../../kit/monitor.ts';
 import { formatMs, joinNames } from '../../../kit/values.ts';
 import { CLAIM, describeCall, proveCall, type ClaimProbe } from './calls.ts';
+import { RecentWork } from './recent-work.ts';
 
-/** Reports mention a call's queueing delay only if it is at least this long. */
+/** Reports ignore shorter waits. Most calls return sooner, so we record no work for them. */
 const LONG_WAIT: Millis = 1000;
 
 /** Returns how many unavailable servers the program must tolerate, given its claim. */
@@ -22,15 +23,14 @@ export class ProgressRule implements Monitor {
   readonly #context: MonitorContext;
   readonly #open = new Map<number, EventOf<'invoke'>>();
   readonly #claims = new Map<NodeId, ClaimProbe>();
-  /**
-   * The current fault-free period. A deadline applies only within the period in which it was set.
-   */
+  /** The current calm period. A deadline applies only within the period in which it was set. */
   #calm: { readonly since: Millis } | undefined;
   /**
    * No deadline expires before this time, because a sleep that starts on a slow clock keeps its
    * length even after the clock recovers.
    */
   #longSleepsEnd: Millis = 0;
+  #work: RecentWork | undefined;
 
   constructor(context: MonitorContext) {
     this.#context = context;
@@ -38,6 +38,7 @@ export class ProgressRule implements Monitor {
 
   observe(event: TraceEvent): void {
     if (isDisturbance(event, ['cut', 'recovery'])) this.#calm = undefined;
+    if (event.type === 'deliver' || event.type === 'return') this.#recordWork(event);
     switch (event.type) {
       case 'probe':
         if (event.name === CLAIM) this.#claims.set(event.node, event.data as ClaimProbe);
@@ -57,6 +58,13 @@ export class ProgressRule implements Monitor {
         if (event.rate !== undefined && event.rate < 1)
           this.#longSleepsEnd = event.at + ANSWER_TIME / event.rate;
     }
+  }
+
+  #recordWork(event: TraceEvent): void {
+    const oldest = this.#calm && this.#open.values().next().value;
+    if (oldest && event.at - oldest.at >= LONG_WAIT)
+      (this.#work ??= new RecentWork()).observe(event);
+    else this.#work = undefined;
   }
 
   #setDeadline(asked: EventOf<'invoke'>): void {
@@ -84,9 +92,10 @@ export class ProgressRule implements Monitor {
     const { at, waitsSince = at } = asked;
     const wait = ` The call was made at ${formatMs(waitsSince)} but started at ${formatMs(at)}.`;
     const waited = at - waitsSince < LONG_WAIT ? '' : wait;
+    const work = this.#work?.describe(asked.node, this.#context.now()) ?? '';
     const text =
       `${describeCall(asked.method, asked.args)} on ${asked.node} didn't return within 10 s, ` +
-      `although ${who} have been up and connected since ${formatMs(since)}.${waited}`;
+      `although ${who} have been up and connected since ${formatMs(since)}.${waited}${work}`;
     this.#context.report('majority-answers', asked.node, text, proveCall({ asked }));
   }
 }

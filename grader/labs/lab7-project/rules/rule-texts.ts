@@ -49,7 +49,8 @@ export const ruleTexts: readonly Rule[] = [
   },
   {
     id: 'majority-answers',
-    sentence: 'When the faults have ended, a connected majority answers every call within 10 s.',
+    sentence:
+      'In a calm period, every call returns within 10 s, even if some servers stay down, as your claim allows.',
     from: 'A',
     note: '04-messages-and-rpc#timeouts',
     judgesSpeed: true,
