@@ -40,7 +40,7 @@ export function varyLateCopies(story: ProjectStory): void {
   if (!story.hasFinalCheck || !story.mayInject('loss') || !isOneSeedIn(story, 'late copies', 7))
     return;
   const dice = createDice(story.seed, 'late copies');
-  // Don't duplicate messages during a fault-free period. That would count as a fault and cancel the
+  // Don't duplicate messages during a calm period. That would count as a fault and cancel the
   // deadlines of pending calls.
   let isCalm = false;
   story.world.observe((event) => {
