@@ -32,9 +32,12 @@ function highestAccepted<V>(promises: Reply<V>[]): Proposal<V> | null {
   return highest;
 }
 
-export function createPaxos<V>(env: AnyEnv, servers: readonly NodeId[]): Propose<V> {
-  const highestRounds = new Map<string, number>();
+type LocalAcceptor<V> = {
+  acceptorOf: (key: string) => Acceptor<V>;
+  onPrepare: (args: PrepareArgs) => Reply<V>;
+};
 
+function startAcceptor<V>(env: AnyEnv): LocalAcceptor<V> {
   function acceptorOf(key: string): Acceptor<V> {
     return env.disk.load(`acceptor ${key}`) ?? { promised: NO_BALLOT, accepted: null };
   }
@@ -59,6 +62,12 @@ export function createPaxos<V>(env: AnyEnv, servers: readonly NodeId[]): Propose
 
   env.rpc.handle('Prepare', onPrepare);
   env.rpc.handle('Accept', onAccept);
+  return { acceptorOf, onPrepare };
+}
+
+export function createPaxos<V>(env: AnyEnv, servers: readonly NodeId[]): Propose<V> {
+  const highestRounds = new Map<string, number>();
+  const { acceptorOf, onPrepare } = startAcceptor<V>(env);
 
   function noteRound(key: string, round: number): void {
     highestRounds.set(key, Math.max(highestRounds.get(key) ?? 0, round));
