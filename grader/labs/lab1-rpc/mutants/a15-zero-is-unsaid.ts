@@ -6,7 +6,7 @@ import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A client treats a deadline of 0 ms as if there were none.',
-  killers: ['1a-nobody-there'],
+  killers: ['1a-nobody-there', '1a-no-reply'],
   rule: 'ends-by-deadline',
 });
 

@@ -4,7 +4,7 @@ import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A client checks that a call is still pending before each pause, but not after it.',
-  killers: ['1a-nobody-there'],
+  killers: ['1a-nobody-there', '1a-lost-datagrams'],
   rule: 'quiet-after-end',
 });
 

@@ -4,7 +4,7 @@ import { startWithClient } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'While one call goes unanswered, a client sends no requests for its other calls.',
-  killers: ['1b-two-banks'],
+  killers: ['1b-two-banks', '1a-lost-datagrams'],
   rule: 'answers-eventually',
 });
 

@@ -159,7 +159,7 @@ describe('answers-eventually', () => {
     return run;
   };
 
-  test('reports a call that is still pending after four seconds without faults', () => {
+  test('reports a call that is still pending after four seconds of calm', () => {
     const run = askAgain(new HandWrittenBankRun().call('c1', 'm1'), 2000).calm();
     expect(askAgain(run, 5999 - 999).brokenRules).toEqual([]);
     expect(askAgain(run, 6000).brokenRules).toEqual(['answers-eventually']);
@@ -176,7 +176,7 @@ describe('answers-eventually', () => {
     silent.finishAt(4000);
     expect(blame(silent)).toEqual([
       'bank',
-      'deposit m1 of c1 is still pending after 4000 ms without faults. In that time, bank ' +
+      'deposit m1 of c1 is still pending after 4000 ms of calm. In that time, bank ' +
         "received 3 requests for it and didn't reply.",
     ]);
     expect(silent.violations[0]?.proof[1]?.at).toBe(3000);

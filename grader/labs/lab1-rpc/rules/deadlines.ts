@@ -1,4 +1,4 @@
-/** Liveness checks: conditions that must hold after a long enough period without faults. */
+/** Liveness checks: conditions that must hold after a long enough calm period. */
 import type { Millis, NodeId } from '#harness';
 import type { WorldFacts } from '../../../kit/facts.ts';
 import type { MonitorContext } from '../../../kit/monitor.ts';
@@ -6,7 +6,7 @@ import type { NodeState } from './node-state.ts';
 import { ROUNDING_ERROR } from './rounding-error.ts';
 import type { RunWatcher } from './run-watcher.ts';
 
-/** The time limit in ms for answering a call while both nodes are up and there are no faults. */
+/** The time limit in ms for answering a call in a calm period, while its two nodes are up. */
 export const ANSWER_DEADLINE = 4_000;
 
 export type DeadlineCheck = {
@@ -14,7 +14,7 @@ export type DeadlineCheck = {
   readonly nodes: readonly [client: NodeId, server: NodeId];
   /** Returns true once the condition holds or no longer applies. */
   readonly isMet: () => boolean;
-  /** Called if the deadline passes. `since` is the start of the fault-free period. */
+  /** Called if the deadline passes. `since` is the start of the calm period. */
   readonly reportMissed: (since: Millis) => void;
 };
 
@@ -32,7 +32,7 @@ export class DeadlineChecks {
     this.#clock = clock;
   }
 
-  /** Reruns the checks whenever a fault-free period may have begun. */
+  /** Reruns the checks whenever a calm period may have begun. */
   readonly watcher: RunWatcher = {
     onCalm: () => this.#recheckAll(),
     onAwake: () => this.#recheckAll(),
@@ -47,7 +47,7 @@ export class DeadlineChecks {
     for (const check of this.#open) this.#check(check);
   }
 
-  /** Returns when the two nodes' fault-free period began, or undefined if they aren't in one. */
+  /** Returns when the two nodes' calm period began, or undefined if they aren't in one. */
   #undisturbedSince({ since, nodes }: DeadlineCheck): Millis | undefined {
     const world = this.#world;
     const both = nodes.map((id) => world.node(id));

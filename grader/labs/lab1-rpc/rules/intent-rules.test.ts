@@ -23,7 +23,7 @@ describe('intent-before-request', () => {
 });
 
 describe('intent-is-kept', () => {
-  test('reports an intent that is not executed after four seconds without faults', () => {
+  test('reports an intent that is not executed after four seconds of calm', () => {
     const run = new HandWrittenBankRun().intendAndSave('c1', 'm1').crash('c1').start('c1').calm();
     expect(retryUntil(run, 4002).brokenRules).toEqual(['intent-is-kept']);
   });
@@ -162,6 +162,29 @@ describe('bounds-client-memory', () => {
 
   test('reports a memory cell that stays large for four seconds', () => {
     expect(forgotten(3000).at(9000).brokenRules).toEqual(['bounds-client-memory']);
+  });
+
+  const large = 'x'.repeat(5000);
+
+  test('allows for a forgotten intent that waits for a different server', () => {
+    const run = new HandWrittenBankRun().intend('c1', 'm2', { to: 'nobody', args: { large } });
+    run.save('c1', { memory: large }).returnIntend('m2').forget('m2');
+    run
+      .intend('c1', 'm1')
+      .save('c1', { memory: [large] })
+      .returnIntend('m1')
+      .calm();
+    run.answerCall('m1');
+    expect(run.forget('m1').finishAt(9000)).toEqual([]);
+  });
+
+  test("allows for an outcome that the application hasn't asked for yet", () => {
+    const run = forgotten(0).intendAndSave('c1', 'm2').intendAndSave('c1', 'm3');
+    run.answerCall('m3');
+    run.deliver(run.request('m2'));
+    run.runStep('m2', large, 3).saveBooks(run.booksAfterDeposit('m2'));
+    run.deliver(run.reply('m2', large)).save('c1', { memory: large });
+    expect(run.forget('m3').finishAt(9000)).toEqual([]);
   });
 
   test('accepts a memory cell that shrinks in time', () => {

@@ -14,7 +14,7 @@ import { ANSWER_DEADLINE } from './deadlines.ts';
 import type { RunFacts } from './run-facts.ts';
 import { explainIfAlike } from '../../../kit/differences.ts';
 import { cite, formatMs, proof, isDeepEqual, toText } from '../../../kit/values.ts';
-import type { Evidence } from '../../../kit/monitor.ts';
+import { isChecked, type Evidence } from '../../../kit/monitor.ts';
 import { RulesWithFacts } from '../../../kit/rules.ts';
 import { describeIgnored } from './server-rules.ts';
 import { addsLedgerEntry, MAX_SILENCE, TIMER_TOLERANCE } from './wire.ts';
@@ -82,7 +82,7 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
     const reportMissed = (since: Millis): void => {
       const text =
         `${node} accepted the ${describeIntent(call)}, but ${to} still hasn't executed it after ` +
-        `${formatMs(ANSWER_DEADLINE)} without faults.${describeIgnored(call, since)}`;
+        `${formatMs(ANSWER_DEADLINE)} of calm.${describeIgnored(call, since)}`;
       this.report('intent-is-kept', node, text, [
         citeCall(call),
         cite(intent.promised ?? call.event, `accepts ${intent.name}: intend returns`),
@@ -98,7 +98,7 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   #describeStall({ node, to, memo, last }: Call, since: Millis): Evidence[] {
-    const calm = proof(since, to, `no fault affects ${node} or ${to} from here on`);
+    const calm = proof(since, to, `from here on, the run is calm, and ${node} and ${to} are up`);
     const rows = [calm, ...(last ? [cite(last.event, `sends its last request for ${memo}`)] : [])];
     return rows.toSorted((a, b) => a.at - b.at);
   }
@@ -137,12 +137,14 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
     const { call, event } = asked;
     const { intent, node, to } = call;
     if (!intent?.promised || intent.forgotten) return;
-    if (intent.reportedOutcome) return this.#expectSameOutcome(asked);
+    // Until step D3, a restarted client may ask the server again for an outcome that it reported.
+    if (intent.reportedOutcome && isChecked(this.context, 'outcome-is-kept'))
+      return this.#expectSameOutcome(asked);
     const isMet = (): boolean => !this.#isWaiting(asked);
     const reportMissed = (since: Millis): void => {
       const text =
-        `${node} still hasn't reported the outcome of the ${describeIntent(call)} after ` +
-        `${formatMs(ANSWER_DEADLINE)} without faults.${describeIgnored(call, since)}`;
+        `The application is still waiting for ${node} to report the outcome of the ` +
+        `${describeIntent(call)} after ${formatMs(ANSWER_DEADLINE)} of calm.${describeIgnored(call, since)}`;
       this.report('answers-eventually', node, text, [
         cite(event, `the application asks for the outcome of ${intent.name}`),
         ...this.#describeStall(call, since),

@@ -22,6 +22,9 @@ const CLIENT_BASE_BYTES = 2 * KIB;
 /** The overhead allowed for each stored result: its call ID and a few field names. */
 const BYTES_PER_RESULT = MAX_ID + 32;
 
+/** A pending call keeps its own result on the server, and those of the calls made meanwhile. */
+const MAX_RESULTS = 1 + MAX_SPAN;
+
 const bytesOf = (value: Plain): number => pack(value, 'value').bytes;
 
 export const memoryRules = { rules: RULES, watch };
@@ -54,7 +57,7 @@ function watchServerMemory(context: Context, facts: RunFacts): RunWatcher {
       const bytes = bytesOf(memory);
       if (bytes <= SERVER_BASE_BYTES) return;
       let most = SERVER_BASE_BYTES;
-      for (const value of clients.values()) most += MAX_SPAN * (value + BYTES_PER_RESULT) + KIB;
+      for (const value of clients.values()) most += MAX_RESULTS * (value + BYTES_PER_RESULT) + KIB;
       if (bytes <= most) return;
       const made = facts.server(node).entries.length;
       const open = [...facts.calls.values()].filter((call) => call.to === node && !call.isOver);
@@ -91,32 +94,45 @@ function findStuckClient(calls: readonly Call[]) {
 }
 
 /**
+ * The intents that a client may still store after a calm period with `server`, by name. They
+ * include forgotten intents that may be waiting for a different server, which could be down.
+ */
+function listRemaining({ intents }: NodeState, server: NodeId): ReadonlyMap<string, Call> {
+  const isRemaining = ({ isOver, to, intent }: Call): boolean =>
+    !isOver || (to !== server && !intent?.reportedOutcome);
+  return new Map([...intents].filter(([, call]) => isRemaining(call)));
+}
+
+function computeClientLimit(remaining: ReadonlyMap<string, Call>): number {
+  let most = CLIENT_BASE_BYTES;
+  for (const [name, { args, intent, receivedReplies }] of remaining) {
+    const outcome = intent?.reportedOutcome?.value ?? receivedReplies.at(-1)?.value ?? null;
+    most += KIB + bytesOf(name) + bytesOf(args) + bytesOf(outcome);
+  }
+  return most;
+}
+
+/**
  * Checks the client's memory a few seconds after its latest `forget`. The delay gives the client
  * time to notify the server first.
  */
 function watchClientMemory(context: Context, { deadlines }: RunFacts): RunWatcher {
   const sizes = new Map<NodeId, number>();
   const lastForgotten = new Map<NodeId, Call>();
-  const excess = ({ id, intents }: Pick<NodeState, 'id' | 'intents'>): number => {
-    let most = CLIENT_BASE_BYTES;
-    for (const { intent, args } of intents.values()) {
-      if (!intent?.forgotten)
-        most += KIB + bytesOf(args) + bytesOf(intent?.reportedOutcome?.value ?? null);
-    }
-    return (sizes.get(id) ?? 0) - most;
-  };
   return {
     onMemorySaved: ({ id }, _event, memory) => void sizes.set(id, bytesOf(memory)),
     onForgotten: (call, node) => {
       lastForgotten.set(call.node, call);
-      const isMet = (): boolean => lastForgotten.get(call.node) !== call || excess(node) <= 0;
+      const isMet = (): boolean =>
+        lastForgotten.get(call.node) !== call ||
+        (sizes.get(node.id) ?? 0) <= computeClientLimit(listRemaining(node, call.to));
       const reportMissed = (since: Millis): void => {
         const bytes = sizes.get(node.id) ?? 0;
-        const kept = [...node.intents.values()].filter(({ intent }) => !intent?.forgotten).length;
+        const kept = listRemaining(node, call.to);
         const text =
           `${formatMs(ANSWER_DEADLINE)} after a forget, ${node.id}'s memory cell still holds ` +
-          `${formatInteger(bytes)} bytes; the limit for ${kept} remaining intents is ` +
-          `${formatInteger(bytes - excess(node))}.`;
+          `${formatInteger(bytes)} bytes; the limit for ${kept.size} remaining intents is ` +
+          `${formatInteger(computeClientLimit(kept))}.`;
         context.report('bounds-client-memory', node.id, text, [
           cite(
             call.intent?.forgotten ?? call.event,

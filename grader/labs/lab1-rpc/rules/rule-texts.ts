@@ -70,7 +70,8 @@ const table = [
   },
   {
     id: 'keeps-trying',
-    sentence: 'While a call is pending, its client sends a request at least every two seconds.',
+    sentence:
+      'While a call is pending, its client sends the server a message at least every two seconds.',
     from: 'A3',
     judgesSpeed: true,
     isEfficiencyRule: true,
@@ -210,7 +211,8 @@ const table = [
   },
   {
     id: 'answers-eventually',
-    sentence: 'Once the network and the server recover, a call gets a reply within four seconds.',
+    sentence:
+      'In a calm period, a call ends within four seconds if its client and its server are up.',
     from: 'A',
     judgesSpeed: true,
     note: `${RPC}#timeouts`,
@@ -320,7 +322,9 @@ const table = [
     onRequest: true,
     note: `${RPC}#backoff`,
     cites: 'Karn & Partridge, Improving Round-Trip Time Estimates (1987); RFC 6298',
-    question: 'Which of your messages, or which fields in them, could you do without?',
+    question:
+      'Does your client retry before the reply can arrive? Which other messages, or which ' +
+      'fields in them, could you do without?',
   },
 ] as const satisfies readonly Rule[];
 

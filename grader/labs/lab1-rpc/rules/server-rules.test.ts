@@ -308,4 +308,13 @@ describe('bounds-server-memory', () => {
     expect(memory(64).brokenRules).toEqual([]);
     expect(memory(1000).brokenRules).toEqual(['bounds-server-memory']);
   });
+
+  test('allows the result of a pending call and of 64 others, however large they are', () => {
+    const large = 'x'.repeat(80_000);
+    const store = (results: number) =>
+      asked()
+        .runStep('m1', large, 1)
+        .save('bank', { memory: large.repeat(results) }).brokenRules;
+    expect([store(65), store(66)]).toEqual([[], ['bounds-server-memory']]);
+  });
 });

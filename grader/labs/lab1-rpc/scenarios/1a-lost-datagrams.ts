@@ -1,5 +1,5 @@
-import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
-import { OVER_1024, isNthSeed } from '#kit/wide';
+import { defineScenario, drawWrite, MAX_OPEN, type BankStory } from '#kit/lab1';
+import { OVER_1024, isNthSeed, seedNumber } from '#kit/wide';
 
 /** Long enough for over a thousand requests, since a client must retry at least every 2 s. */
 const LONG_WAIT = 2_100_000;
@@ -13,6 +13,20 @@ async function loseThousandRequests(story: BankStory): Promise<void> {
   await call;
 }
 
+/** Newer calls have earlier deadlines, so a call that waits for its turn ends while it waits. */
+async function callSilentServers(story: BankStory): Promise<void> {
+  story.note('Many calls go to two nonexistent servers. Meanwhile, one call goes to the bank.');
+  const unanswered = Array.from({ length: MAX_OPEN - 1 }, (_, i) =>
+    story.balance('c1', 'alice', {
+      to: i % 8 === 1 ? 'nowhere' : 'nobody',
+      within: 7500 - 200 * i,
+    }),
+  );
+  await story.sleep(story.dice.between(2000, 3000));
+  await Promise.all([...unanswered, story.balance('c1')]);
+  await story.sleep(2000);
+}
+
 export default defineScenario({
   steps: ['A3', 'A4'],
   points: 4,
@@ -20,7 +34,7 @@ export default defineScenario({
   note: '04-messages-and-rpc#timeouts',
   cites: 'Birrell & Nelson 1984, §3.1',
   shape: 'story',
-  extraRules: ['keeps-trying'],
+  extraRules: ['keeps-trying', 'quiet-after-end'],
   witnesses: {
     request: 'a request was lost',
     reply: 'two replies to one call were lost',
@@ -50,6 +64,7 @@ export default defineScenario({
     nemesis.endAllFaults();
     await last;
     await story.sleep(2000);
+    if (seedNumber(story) % 2 === 1) await callSilentServers(story);
     if (isNthSeed(story, 2)) await loseThousandRequests(story);
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab1';
+import { defineScenario, MAX_OPEN } from '#kit/lab1';
 
 export default defineScenario({
   steps: ['A2'],
@@ -35,5 +35,13 @@ export default defineScenario({
       calls.push(story.deposit('c1', amount, { to: 'nobody', within: dice.between(1, 5000) }));
     }
     await Promise.all(calls);
+
+    story.note(`${MAX_OPEN} calls overlap. Each has less time than the last, down to 0 ms.`);
+    const crowd = [];
+    for (let left = MAX_OPEN - 1; left >= 0; left--) {
+      crowd.push(story.deposit('c1', amount, { to: 'nobody', within: 50 * left }));
+      await story.sleep(10);
+    }
+    await Promise.all(crowd);
   },
 });

@@ -14,7 +14,8 @@ export default defineScenario({
   async run(story) {
     const { nemesis, dice } = story;
     const amount = dice.integer(10, 50);
-    story.addBank({ think: dice.integer(0, 20) });
+    // If `begin` took time, an early retry could arrive during it, which needs step B3.
+    story.addBank();
     story.addClients(['c1', 'c2']);
     await story.deposit('c1', amount);
 

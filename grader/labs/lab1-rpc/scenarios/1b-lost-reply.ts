@@ -25,8 +25,9 @@ export default defineScenario({
   shape: 'story',
   witnesses: { again: 'a duplicate request arrived after its call had been executed' },
   async run(story) {
-    const { nemesis, dice } = story;
-    story.addBank({ think: dice.integer(0, 20) });
+    const { nemesis } = story;
+    // If `begin` took time, an early retry could arrive during it, which needs step B3.
+    story.addBank();
     story.addClients(['c1']);
 
     const memos = [story.nextMemo(), story.nextMemo(), story.nextMemo()];

@@ -3,18 +3,14 @@
  * because the rules do the checking: `answers-eventually` reports an unanswered call long before it
  * times out, and `results-match-ledger` reports a wrong value.
  */
-import type { Millis, NodeId } from '#harness';
+import type { NodeId } from '#harness';
 import { DEADLINE } from '../../../../labs/lab1-rpc/types.ts';
 import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
+import { MAX_THINK } from './allowed-conditions.ts';
 import type { BankStory } from './bank-story.ts';
 import { chooseLateFaults } from './setup.ts';
 import type { DrawnCall } from './wide-calls.ts';
 
-/**
- * The final check is skipped if a bank's think time exceeds this, because even a correct program
- * could then miss the four-second deadline for answering a call.
- */
-const MAX_THINK: Millis = 500;
 /** If a node has many clients, only the first few and the last make a call. */
 const MAX_CLIENTS = 4;
 /**

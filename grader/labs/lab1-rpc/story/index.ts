@@ -11,6 +11,8 @@ import { createBankBoot } from './boot.ts';
 import { createMessageNamer } from './message-names.ts';
 import { BankStory } from './bank-story.ts';
 
+export { MAX_OPEN } from '../../../../labs/lab1-rpc/types.ts';
+export { varyConditions } from './allowed-conditions.ts';
 export { crashWhenBusy } from './crashes.ts';
 export { type NodeOptions } from './boot.ts';
 export { isLongRun } from './long-runs.ts';

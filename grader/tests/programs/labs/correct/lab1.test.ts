@@ -1,3 +1,6 @@
 import { testCorrectPrograms } from './shared-tests.ts';
 
-testCorrectPrograms('lab1');
+testCorrectPrograms('lab1', [
+  ['1b-slow-and-busy', 'alternates/one-at-a-time/index.ts'],
+  ['1d-last-reply', 'released'],
+]);
