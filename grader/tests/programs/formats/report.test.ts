@@ -50,8 +50,8 @@ test('a failure is explained in its first 20 lines, above the timeline', async (
       c1-cu8xcws2r/2.
              0.000  c1  sends deposit m1 to bank with ID c1-cu8xcws2r/1
            406.347  c1  sends deposit m1 to bank with ID c1-cu8xcws2r/2
-      Injected fault: "reply {receipt: 1, balance: 47} [c1-cu…s2r/1]" from bank to
-      c1 is lost, at 7.356 ms.
+      Injected fault: "reply {receipt: 1, balance: 13} [c1-cu…s2r/1]" from bank to
+      c1 is lost, at 2.356 ms.
       Ask yourself: How can a server distinguish a repeated request from a new call?
       Read:    notes/05-exactly-once.md#name-the-call"
   `);
