@@ -4,7 +4,7 @@ import { startWithCoordinator } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'The coordinator starts a backup of any running task as soon as a worker is idle.',
-  killers: ['2b-long-task'],
+  killers: ['2b-long-task', '2d-slow-map'],
   rule: 'few-reruns',
 });
 

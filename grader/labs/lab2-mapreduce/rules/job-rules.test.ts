@@ -222,6 +222,18 @@ describe('finishes', () => {
     expect(finishes?.text).toMatch(/began at 0 ms\. w2 started mapping b and crashed/);
   });
 
+  test.each([
+    ['both workers are usable', (run) => run.calm(), 130_000],
+    ['w2 is down', (run) => run.crash('w2').calm(), 150_000],
+    ['w2 came back later', (run) => run.crash('w2').calm().at(9).start('w2'), 150_000],
+    ['w2 is cut off from the coordinator', (run) => run.calm().lose('w2', 'coordinator'), 150_000],
+  ])('a long job gets the time that its usable workers need: %s', (_name, harm, deadline) => {
+    // The only map task takes 20 s.
+    const run = harm(new HandWrittenJob({ a: ' '.repeat(40_000) }));
+    expect(run.waitUntil(deadline - 1)).toEqual([]);
+    expect(run.waitUntil(deadline + 1)).toEqual(['finishes']);
+  });
+
   test('a worker that has reduced its keys and never commits them is named', () => {
     const run = reduced().commit('w1', 'out-0', 'the 3\n').calm();
     run.waitUntil(60_000);

@@ -105,7 +105,7 @@ const table = [
   },
   {
     id: 'few-reruns',
-    sentence: 'While all workers are healthy, each map task runs at most twice.',
+    sentence: 'Until a node fails or a message is lost, each map task runs at most twice.',
     from: 'B',
     judgesSpeed: true,
     isEfficiencyRule: true,
@@ -121,7 +121,7 @@ const table = [
   },
   {
     id: 'keeps-workers-busy',
-    sentence: 'No healthy worker is idle while a map task waits.',
+    sentence: 'Until a node fails or a message is lost, no worker is idle while a map task waits.',
     from: 'B',
     judgesSpeed: true,
     isEfficiencyRule: true,
@@ -130,7 +130,8 @@ const table = [
   },
   {
     id: 'shares-reduce-tasks',
-    sentence: 'No healthy worker is idle while a reduce task waits.',
+    sentence:
+      'Until a node fails or a message is lost, no worker is idle while a reduce task waits.',
     from: 'B2',
     judgesSpeed: true,
     onRequest: true,
@@ -140,7 +141,7 @@ const table = [
   },
   {
     id: 'parallel-speed',
-    sentence: 'Several workers finish a job much faster than one worker.',
+    sentence: 'If nothing fails, several workers finish a job much faster than one worker.',
     from: 'B',
     judgesSpeed: true,
     onRequest: true,
@@ -151,7 +152,8 @@ const table = [
   },
   {
     id: 'backs-up-stragglers',
-    sentence: 'One slow worker delays the job by at most two seconds.',
+    sentence:
+      'If nothing else fails, a job with one slow worker takes about as long as without it.',
     from: 'D',
     judgesSpeed: true,
     onRequest: true,
@@ -163,7 +165,7 @@ const table = [
   {
     id: 'finishes',
     sentence:
-      'After the last fault, the job finishes within the time its tasks need plus 30 seconds.',
+      'Once it is calm, the job meets its deadline, even if some workers stay down or partitioned.',
     from: 'A',
     judgesSpeed: true,
     note: `${NOTE}#execute-again`,

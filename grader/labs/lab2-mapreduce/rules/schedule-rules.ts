@@ -62,8 +62,8 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
     const own = mapAttempts.filter((one) => one.input === input);
     if (firstFaultAt !== undefined || own.length <= MAX_RUNS) return;
     const text =
-      `The map task for ${input} was started ${own.length} times although nothing failed. ` +
-      `The limit is ${MAX_RUNS}.`;
+      `The map task for ${input} was started ${own.length} times, although no node had ` +
+      `failed and no message had been lost. The limit is ${MAX_RUNS}.`;
     this.report(
       'few-reruns',
       this.facts.coordinator ?? node,

@@ -1,4 +1,5 @@
 import { defineScenario } from '#kit/lab2';
+import { isNthSeed } from '#kit/wide';
 
 const FILES = 40;
 
@@ -26,7 +27,9 @@ export default defineScenario({
     const lengths = Array.from({ length: FILES }, (_, file) =>
       isLong(file) ? dice.integer(900, 1050) : dice.integer(20, 40),
     );
-    story.startJob({ app: 'grep', lengths, workers });
+    // With a dozen workers, every task is long, so that tasks wait if any worker is left out.
+    const wideJob = { lengths: Array.from({ length: 14 }, () => 1000), workers: 12 };
+    story.startJob({ app: 'grep', ...(isNthSeed(story, 3) ? wideJob : { lengths, workers }) });
     story.nemesis.endAllFaults();
     story.witness('done', await story.untilDone());
   },

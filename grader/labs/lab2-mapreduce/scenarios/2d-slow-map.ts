@@ -1,4 +1,5 @@
 import { defineScenario, finishWithoutRescue } from '#kit/lab2';
+import { isNthSeed } from '#kit/wide';
 
 export default defineScenario({
   steps: ['D1'],
@@ -8,10 +9,14 @@ export default defineScenario({
   cites: 'Dean & Ghemawat, MapReduce (2004), §3.6',
   shape: 'story',
   witnesses: { slow: 'a worker became slow during a map task' },
-  extraRules: ['backs-up-stragglers'],
+  extraRules: ['backs-up-stragglers', 'few-reruns'],
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;
+    if (isNthSeed(story, 3)) {
+      story.note('No worker is slow, but one map task takes three seconds.');
+      return story.startJob({ app: 'grep', lengths: [6000, 100], workers: 4 });
+    }
     const lengths = Array.from({ length: 12 }, () => dice.integer(200, 300));
     story.startJob({ lengths, workers: 4 });
     const slow = dice.pick(story.workers);

@@ -14,7 +14,7 @@ export { drawBadNetwork } from '../../../kit/bad-network.ts';
 export { FILE_STORE, parseWrite, type OutputChange } from './file-store.ts';
 export { COORDINATOR, MapReduceStory, type JobSetup } from './map-reduce-story.ts';
 export { finishWithoutRescue } from './final-check.ts';
-export { loseWorker } from './setup.ts';
+export { beginSteadyCalm, loseWorker } from './setup.ts';
 export { runSequentially } from './sequential.ts';
 export {
   crashDuringWrite,
@@ -22,7 +22,7 @@ export {
   loseEachKindOfMessage,
   strikeOneTask,
 } from './wide-faults.ts';
-export { dealIntoFiles, drawJob, drawPairLines, runLargeJob } from './wide-jobs.ts';
+export { dealIntoFiles, drawJob, drawPairLines, drawTimedJob, runLargeJob } from './wide-jobs.ts';
 
 /** The event limit is high because a program may poll every few ms throughout a long timeout. */
 const LIMITS = { events: 600_000 };

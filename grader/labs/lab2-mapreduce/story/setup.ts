@@ -2,7 +2,7 @@
 import { createDice, type Millis } from '#harness';
 import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
 import type { Story } from '../../../kit/story.ts';
-import { drawDuration, followRun } from '../../../kit/wide/index.ts';
+import { beginSlowCalm, drawDuration, followRun } from '../../../kit/wide/index.ts';
 import { FILE_STORE } from './file-store.ts';
 
 /** The nth eligible message (from 0) is copied with probability COPY_RATE / (n + COPY_RATE). */
@@ -42,4 +42,9 @@ export function loseWorker(story: Story & { workers: readonly string[] }, within
   const dice = createDice(story.seed, 'lost worker');
   const crash = { kind: 'crash', node: dice.pick(story.workers) } as const;
   followRun(story).after(dice.between(0, within), () => story.world.beginFault(crash));
+}
+
+/** Starts a calm period in which every message takes exactly `ms`. */
+export function beginSteadyCalm(story: Story, ms: Millis): void {
+  beginSlowCalm(story, { latency: { kind: 'uniform', min: ms, max: ms }, loss: 0, duplication: 0 });
 }

@@ -1,5 +1,5 @@
 /** Generates jobs of many shapes and sizes, with edge-case keys, values and file names. */
-import type { Dice } from '#harness';
+import type { Dice, Millis } from '#harness';
 import type { Story } from '../../../kit/story.ts';
 import {
   drawKeys,
@@ -9,6 +9,7 @@ import {
 } from '../../../kit/wide/index.ts';
 import type { JobSetup, MapReduceStory } from './map-reduce-story.ts';
 import type { InputTexts } from './sequential.ts';
+import { COST } from './simulated-job.ts';
 import { drawText } from './texts.ts';
 
 /** Excludes newlines, which end an output line, and `=`, which ends a key in the `pairs` input. */
@@ -68,4 +69,23 @@ export function drawJob({ dice, seed }: Pick<Story, 'dice' | 'seed'>): JobSetup 
     files > 11 ? `${text}\nthe=${i}` : text,
   ]);
   return { app, inputs: Object.fromEntries(inputs), reducers, workers };
+}
+
+/**
+ * Returns a job with one map task for each of `times`, which takes about that long. It has one key
+ * for each reduce task, with up to `values` values from each file.
+ */
+export function drawTimedJob(
+  dice: Dice,
+  times: readonly Millis[],
+  reducers: number,
+  values = 1,
+): JobSetup {
+  const files = times.map((time, i) => {
+    const lines = Array.from({ length: reducers }, (_, key) =>
+      `${key}=\n`.repeat(dice.integer(0, values)),
+    );
+    return [`file-${i}`, lines.join('').padEnd(time / COST.character)] as const;
+  });
+  return { app: 'pairs', inputs: Object.fromEntries(files), reducers };
 }

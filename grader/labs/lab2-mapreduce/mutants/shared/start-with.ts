@@ -8,4 +8,8 @@ export const startWithCoordinator = (Mutant: typeof Coordinator): Start =>
   startWith({ ...parts, runJob: (env, plan, workers) => new Mutant(env, plan, workers).run() });
 
 export const startWithWorker = (Mutant: typeof Worker): Start =>
-  startWith({ ...parts, createWorker: (env, job, files) => new Mutant(env, job, files).start() });
+  startWith({
+    ...parts,
+    createWorker: (env, job, files, coordinator) =>
+      new Mutant(env, job, files, coordinator).start(),
+  });
