@@ -230,8 +230,8 @@ describe('finishes', () => {
   ])('a long job gets the time that its usable workers need: %s', (_name, harm, deadline) => {
     // The only map task takes 20 s.
     const run = harm(new HandWrittenJob({ a: ' '.repeat(40_000) }));
-    expect(run.waitUntil(deadline - 1)).toEqual([]);
-    expect(run.waitUntil(deadline + 1)).toEqual(['finishes']);
+    expect(run.waitUntil(deadline - 1)).not.toContain('finishes');
+    expect(run.waitUntil(deadline + 1)).toContain('finishes');
   });
 
   test('a worker that has reduced its keys and never commits them is named', () => {

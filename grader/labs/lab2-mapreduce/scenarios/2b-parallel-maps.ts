@@ -29,7 +29,7 @@ export default defineScenario({
     );
     // With a dozen workers, every task is long, so that tasks wait if any worker is left out.
     const wideJob = { lengths: Array.from({ length: 14 }, () => 1000), workers: 12 };
-    story.startJob({ app: 'grep', ...(isNthSeed(story, 3) ? wideJob : { lengths, workers }) });
+    story.startJob({ app: 'grep', ...(isNthSeed(story, 2) ? wideJob : { lengths, workers }) });
     story.nemesis.endAllFaults();
     story.witness('done', await story.untilDone());
   },
