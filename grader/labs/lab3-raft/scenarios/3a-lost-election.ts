@@ -3,7 +3,7 @@ import { parseRequest, matchRequests, defineScenario } from '#kit/lab3';
 export default defineScenario({
   steps: ['A2', 'A3'],
   points: 1,
-  title: 'a candidate becomes a follower if another server wins the election.',
+  title: 'a candidate starts no more elections once another server has won.',
   note: '11-raft-elections#step-down',
   cites: 'Raft §5.2',
   shape: 'story',

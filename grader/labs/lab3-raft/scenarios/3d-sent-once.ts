@@ -26,7 +26,7 @@ export default defineScenario({
     world.declareCalm();
     await reachAgreement(story);
 
-    story.note('There are no faults for a while, so few messages are needed.');
+    story.note('The run is calm for a while, so few messages are needed.');
     for (let n = 0; n < 10; n++) {
       const last = await reachAgreement(story);
       story.witness('went', n === 9 && last !== undefined);

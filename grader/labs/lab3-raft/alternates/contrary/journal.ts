@@ -9,7 +9,7 @@ import type {
 } from '../../../../../labs/lab3-raft/types.ts';
 
 /** How many snapshotted entries to retain, so that a slightly lagging peer needs no snapshot. */
-const SPARE = 3;
+const SPARE = 5;
 
 /**
  * The persistent state: term, vote, log and snapshot. Changes reach the disk only on `save`, so a

@@ -1,5 +1,5 @@
 /**
- * Checks that, when there are no faults, members apply accepted commands and the leader accepts
+ * Checks that, in a calm period, members apply accepted commands and the leader accepts
  * valid membership changes (step E4).
  */
 import { canonical, type Millis } from '#harness';
@@ -46,7 +46,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     return this.#configurations.newestConfigurationInLog(this.facts.members ?? [], view);
   }
 
-  /** Whether there have been no faults after `since`, and no running server knows a newer term. */
+  /** Whether the run has been calm from `since` on, and no running server knows a newer term. */
   #isQuiet(since: Millis, term: Term): boolean {
     const { calmSince, hasCutLinks, nodes } = this.facts.world;
     if (calmSince === undefined || calmSince > since || hasCutLinks) return false;
@@ -89,7 +89,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     const stuck = this.trail.explain(entry, behind, awake);
     const text =
       `${server.id}, leading term ${proposed.term}, accepted entry ${position(proposed)} at ` +
-      `${formatMs(at)}. There were no faults, but ${formatMs(now - at)} later ${id} has applied ` +
+      `${formatMs(at)}. The run was calm, but ${formatMs(now - at)} later ${id} has applied ` +
       `only entries up to ${lastApplied}. The configuration is ` +
       `${describeConfiguration(configuration)}.${stuck.text}`;
     const events = proveStuck(citeProposal(accepted), stuck, behind, now);
@@ -124,9 +124,9 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     this.#refusals.set(key, since);
     if (at - since.at < MAX_WAIT_MS) return;
     const text =
-      `${id} leads term ${leadingTerm} with no faults, and has applied both an entry from that ` +
-      `term and the configuration ${describeConfiguration(newest)}. But it has refused to change ` +
-      `to ${command.servers.join(', ')} for ${formatMs(at - since.at)}.` +
+      `${id} leads term ${leadingTerm} in a calm period, and has applied both an entry from ` +
+      `that term and the configuration ${describeConfiguration(newest)}. But it has refused to ` +
+      `change to ${command.servers.join(', ')} for ${formatMs(at - since.at)}.` +
       this.#describeInitialConfiguration(command);
     this.report('accepts-permitted-change', id, text, [
       cite(since, 'refuses the change for the first time'),

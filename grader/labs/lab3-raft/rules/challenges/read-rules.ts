@@ -23,7 +23,7 @@ type OpenRead = {
    */
   readonly known: AppliedEntry | undefined;
   /**
-   * Whether the read must succeed: there were no faults when it began, and the server had applied
+   * Whether the read must succeed: the run was calm when it began, and the server had applied
    * an entry from the term it leads.
    */
   readonly mustAnswer: boolean;
@@ -151,7 +151,7 @@ class ReadRules extends Rules<Context> implements Monitor {
       this.report(
         'read-is-answered',
         node,
-        `${node} is the leader, has committed an entry from its term, and there are no faults, ` +
+        `${node} is the leader, has committed an entry from its term, and the run is calm, ` +
           'but its read returns undefined.',
         [begun, cite(event, 'the read returns undefined')],
       );

@@ -10,7 +10,7 @@ import { ELECTION_TIMEOUT_MAX, ELECTION_TIMEOUT_MIN, HEARTBEAT_INTERVAL } from '
 const RULES = ['hands-over', 'pauses-during-transfer', 'leads-on-after-failed-transfer'] as const;
 type Context = RuleContext<typeof RULES>;
 
-/** Without faults, a transfer must finish within the shortest recommended election timeout. */
+/** In a calm period, a transfer must finish within the shortest recommended election timeout. */
 const MAX_TRANSFER_MS = ELECTION_TIMEOUT_MIN;
 /** The time after which a transfer has failed, including a margin for disk delays. */
 const TRANSFER_TIMEOUT = ELECTION_TIMEOUT_MAX + 50;

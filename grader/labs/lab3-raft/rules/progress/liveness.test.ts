@@ -30,7 +30,7 @@ function unanswered(run: HandWrittenRaftRun, until: number): HandWrittenRaftRun 
 const lead = (): HandWrittenRaftRun => new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
 
 describe('elects-a-leader', () => {
-  test('reports three fault-free seconds without a leader', () => {
+  test('reports three calm seconds without a leader', () => {
     const run = new HandWrittenRaftRun().calm();
     expect(run.at(2999).brokenRules).toEqual([]);
     expect(run.at(3000).brokenRules).toEqual(['elects-a-leader']);

@@ -54,8 +54,7 @@ export const challengeRuleTexts = [
   {
     id: 'hands-over',
     sentence:
-      'When there are no faults, a leadership transfer finishes before any election timeout ' +
-      'expires.',
+      'In a calm period, a leadership transfer finishes before any election timeout expires.',
     from: 'E2',
     judgesSpeed: true,
     onRequest: true,
@@ -123,8 +122,7 @@ export const challengeRuleTexts = [
   {
     id: 'read-is-answered',
     sentence:
-      'When there are no faults, a leader that has committed an entry in its term answers ' +
-      'every read.',
+      'In a calm period, a leader that has committed an entry in its term answers ' + 'every read.',
     from: 'E3',
     judgesSpeed: true,
     onRequest: true,
@@ -200,7 +198,7 @@ export const challengeRuleTexts = [
   },
   {
     id: 'accepts-permitted-change',
-    sentence: 'When there are no faults, a leader accepts every permitted membership change.',
+    sentence: 'In a calm period, a leader accepts every permitted membership change.',
     from: 'E4',
     judgesSpeed: true,
     onRequest: true,
@@ -212,7 +210,7 @@ export const challengeRuleTexts = [
   {
     id: 'members-keep-up',
     sentence:
-      'When there are no faults, every running member promptly applies each command that the ' +
+      'In a calm period, every running member promptly applies each command that the ' +
       'leader accepts.',
     from: 'E4',
     judgesSpeed: true,

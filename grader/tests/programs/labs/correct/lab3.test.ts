@@ -1,3 +1,3 @@
 import { testCorrectPrograms } from './shared-tests.ts';
 
-testCorrectPrograms('lab3');
+testCorrectPrograms('lab3', [['3b-slow-rejection', 'released']]);
