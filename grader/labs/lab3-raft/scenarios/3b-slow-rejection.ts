@@ -21,7 +21,7 @@ export default defineScenario({
     const [next = '', , ...behind] = dice.shuffled(story.otherServers(old));
     story.note(`${behind.join(' and ')} miss three commands and a leader change.`);
     for (const node of behind) {
-      nemesis.beginFault({ kind: 'skew', node, rate: 0.01 });
+      nemesis.beginFault({ kind: 'skew', node, rate: 0.1 });
       nemesis.isolate(node);
     }
     for (let n = 0; n < 3; n++) await reachAgreement(story, 3);

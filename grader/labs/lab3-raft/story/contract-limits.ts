@@ -7,7 +7,7 @@ export type CalmNetwork = { readonly link: LinkDials; readonly backlog: number }
 
 const createNetwork = (min: number, max: number): CalmNetwork => ({
   link: { ...reliableLink, latency: { kind: 'uniform', min, max } },
-  backlog: max <= 10 ? 1000 : 100,
+  backlog: max <= 10 ? 800 : 100,
 });
 
 /** Picks a fast network, on which a round trip takes at most 20 ms. */

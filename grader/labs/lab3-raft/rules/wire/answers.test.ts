@@ -51,6 +51,21 @@ test('retries-immediately: reports a leader that retries only at each heartbeat'
   expect(backsUp(10)).toEqual([]);
 });
 
+test('retries-immediately: `countsRepeats` covers a refusal that follows a heartbeat', () => {
+  const backsUp = (options, delay) => {
+    const run = new HandWrittenRaftRun(options).elect('n1', 1, ['n2', 'n3']);
+    for (const index of [9, 6, 3]) {
+      const first = run.at(run.now + delay).append('n1', 'n2', 1, [index, 1]);
+      run.at(run.now + 50).append('n1', 'n2', 1, [index, 1]);
+      run.exchange(first, createAppendRefusal(1));
+    }
+    return run.brokenRulesOnRequest;
+  };
+  expect(backsUp({ countsRepeats: true }, 45)).toEqual(['retries-immediately']);
+  expect(backsUp({ countsRepeats: true }, 10)).toEqual([]);
+  expect(backsUp({}, 45)).toEqual([]);
+});
+
 test('keeps-vote: a candidate keeps its own vote when it follows the winner of its term', () => {
   const follows = (votedFor: string | null): readonly string[] => {
     const run = new HandWrittenRaftRun().save('n2', { currentTerm: 1, votedFor: 'n2' });
