@@ -65,6 +65,7 @@ export const lab5: LabManifest = {
         '5b-deposed',
         '5b-swarm',
       ],
+      unscored: ['5b-power-failure', '5b-no-directory'],
     },
     {
       id: 'C',
@@ -93,6 +94,7 @@ export const lab5: LabManifest = {
         '5c-swarm',
         '5c-swarm-of-three',
       ],
+      unscored: ['5c-slow-network'],
     },
     {
       id: 'D',
@@ -121,6 +123,7 @@ export const lab5: LabManifest = {
         '5d-echoes',
         '5d-swarm',
       ],
+      unscored: ['5d-wide-transactions', '5d-expired-session'],
       challenge: true,
     },
   ],

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab5';
+import { defineScenario, type ShardStory } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['B2'],
@@ -8,7 +8,7 @@ export default defineScenario({
   shape: 'story',
   // Some programs already migrate shards at this step. Enable `moves-by-the-map` so that an
   // incorrect migration is reported directly, instead of showing up as a stall.
-  extraRules: ['moves-by-the-map', 'ends-by-deadline'],
+  extraRules: ['moves-by-the-map', 'ends-by-deadline', 'serves-meanwhile'],
   witnesses: { refused: 'a clerk was called again after five new configurations' },
   async run(story) {
     story.startCluster({ groups: 3 });
@@ -24,9 +24,14 @@ export default defineScenario({
     const hasMoved = await story.waitForProgress(() => story.map.hasArrived());
     if (!hasMoved) await story.install(1, others[0] ?? '', story.map.newest.num);
     story.witness('refused', story.map.newest.num > 5);
-    await story.append('c1', { key: 'b' });
+    // The owner in c1's map either rejects the request or doesn't reply.
+    const silent = story.vary('silent owner', [false, true]) && story.nemesis.crash(missed ?? '');
+    await story.append('c1', { key: 'b', ...(silent && { within: 30_000 }) });
+    if (silent) silent.end();
     await story.append('c1');
     await story.append('c2', { key: 'b' });
+    await callDuringMove(story, groups);
+    if (hasMoved) await story.waitForProgress(() => story.map.hasArrived());
     // With all groups down, the clerk must still return by its deadline, even if the deadline falls
     // in the middle of an RPC timeout or a retry delay.
     story.crash(...groups);
@@ -34,3 +39,18 @@ export default defineScenario({
     story.restart(...groups);
   },
 });
+
+/** Lets deadlines pass while a clerk pauses after `wrong-group`, and while it reads the map. */
+async function callDuringMove(story: ShardStory, groups: readonly string[]): Promise<void> {
+  const { num, shards } = story.map.newest;
+  const installs = story.nemesis.drop({ method: 'InstallShard' });
+  const change = story.changeMap({ move: 2, to: groups.find((one) => one !== shards[2]) ?? '' });
+  if (await story.waitForProgress(() => story.map.newest.num > num)) {
+    for (const within of [100, 115, 130, 145]) await story.get('c1', { key: 'c', within });
+    const cut = story.nemesis.cut('c1', 's1');
+    await story.get('c1', { key: 'c', within: 500 });
+    cut.end();
+  }
+  installs.lift();
+  await change;
+}

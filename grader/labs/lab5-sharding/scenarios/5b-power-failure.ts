@@ -1,0 +1,26 @@
+import { defineScenario } from '#kit/lab5';
+
+export default defineScenario({
+  steps: ['B3'],
+  points: 0,
+  title: 'a group serves its shards again after all of its servers restart.',
+  note: '19-sharding#who-answers',
+  shape: 'story',
+  seeds: 3,
+  witnesses: { restarted: 'a group restarted after it had executed a write' },
+  async run(story) {
+    story.startCluster({ groups: 2, servers: 3 });
+    story.startClients(['c1', 'c2']);
+    await story.join(['g1']);
+    const { status } = await story.put('c1');
+    const servers = ['g1a', 'g1b', 'g1c'];
+    story.crash(...servers);
+    await story.sleep(50);
+    story.restart(...story.dice.shuffled(servers).slice(0, story.dice.pick([2, 3])));
+    story.witness('restarted', status === 'ok');
+    // A Raft without no-ops applies its log again only after the first request has been proposed.
+    const first = story.vary('first request', ['old client', 'new client', 'migration']);
+    if (first === 'migration') await story.join(['g2']);
+    await story.get(first === 'new client' ? 'c2' : 'c1');
+  },
+});

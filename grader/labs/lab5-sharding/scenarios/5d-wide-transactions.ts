@@ -1,0 +1,36 @@
+import { defineScenario, isLockedReply, onPrepared, readKeys, runTransactions } from '#kit/lab5';
+import { crashMinorities, setRoundTrip } from '../story/slow-network.ts';
+
+const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
+const RIVALS = ['c1', 'c2', 'c3', 'c4'];
+
+export default defineScenario({
+  steps: ['D3'],
+  points: 0,
+  title: 'four clerks that compete for all shards finish their transactions in time.',
+  note: '20-transactions#the-client-dies',
+  shape: 'story',
+  seeds: 3,
+  witnesses: { met: 'a transaction had to wait for a lock that a different one held' },
+  async run(story) {
+    const { dice } = story;
+    story.startCluster({ groups: 2, servers: 3, transactions: true });
+    story.startClients(RIVALS);
+    await story.join(['g1', 'g2']);
+    story.on('send', ({ message }) => story.witness('met', isLockedReply(message)));
+    setRoundTrip(story, story.vary('round trip', [20, 20, 6]));
+    if (dice.chance(0.5)) crashMinorities(story);
+    const load = story.vary('load', ['all at once', 'dead client', 'all at once', 'burst']);
+    if (load === 'burst')
+      return runTransactions(story, { keys: KEYS, gap: 10, until: story.now() + 1000 });
+    if (load === 'dead client') {
+      let left = dice.integer(1, KEYS.length);
+      onPrepared(story, 'c4', () => --left === 0 && story.crash('c4'));
+      void readKeys(story, 'c4', KEYS);
+      if (!(await story.waitForProgress(() => !story.isUp('c4')))) return;
+      await story.get('c1');
+    }
+    const alive = RIVALS.filter((client) => story.isUp(client));
+    await Promise.all(alive.map((client) => readKeys(story, client, KEYS)));
+  },
+});
