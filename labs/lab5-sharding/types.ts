@@ -92,9 +92,9 @@ export interface ShardProtocol {
   /** B5. Sent to the old owner after the new owner has replied `ok` to `InstallShard`. */
   DeleteShard(args: MoveArgs): { status: 'ok' } | NotDone;
   /**
-   * D1. Locks the operations' keys, which are all in this shard, and returns their values. If a key
-   * is already locked, locks nothing and returns the lock's holder in `by`. `over` means that this
-   * transaction has already been decided.
+   * D1. Locks the operations' keys, which are all in this shard, and returns their values. If a
+   * different transaction has locked a key, locks nothing and returns that transaction in `by`.
+   * `over` means that this transaction has already been decided.
    */
   PrepareTransaction(args: {
     id: TransactionId;

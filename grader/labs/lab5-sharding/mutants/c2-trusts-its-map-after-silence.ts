@@ -4,7 +4,7 @@ import { startWithClerk } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
   mistake: 'A clerk rereads the shard map after `wrong-group`, but not after a timeout.',
-  killers: ['5c-switched-off'],
+  killers: ['5c-switched-off', '5b-old-map'],
   rule: 'calls-succeed',
 });
 

@@ -81,8 +81,7 @@ export const transactionRuleTexts = [
   },
   {
     id: 'tx/unlocks-its-keys',
-    sentence:
-      'On a fault-free network, a client sends its decision to every shard where it locked keys.',
+    sentence: 'On a calm network, a client sends its decision to every shard where it locked keys.',
     from: 'D1',
     isEfficiencyRule: true,
     judgesSpeed: true,
@@ -91,11 +90,11 @@ export const transactionRuleTexts = [
   },
   {
     id: 'transactions-succeed',
-    sentence: 'On a fault-free network, a transaction is answered within 6 seconds.',
+    sentence: 'On a calm network, a transaction is answered within 6 seconds.',
     from: 'D1',
     judgesSpeed: true,
     note: `${TRANSACTIONS}#it-blocks`,
     question:
-      'What is this transaction waiting for? If it is a lock, can the holder still release it?',
+      'Which reply does this transaction keep getting, and what does your clerk do about it?',
   },
 ] as const satisfies readonly Rule[];

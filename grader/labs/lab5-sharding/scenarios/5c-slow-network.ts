@@ -4,7 +4,7 @@ import { crashMinorities, setRoundTrip } from '../story/slow-network.ts';
 /** The corners of the range that the assignment gives for its time limits. */
 const CORNERS = {
   slow: { roundTrip: 100, controllers: 1, missed: 10 },
-  busy: { roundTrip: 20, controllers: 3, missed: 100 },
+  busy: { roundTrip: 20, controllers: 3, missed: 50 },
 } as const;
 
 export default defineScenario({

@@ -18,11 +18,13 @@ export default defineScenario({
     story.startClients(RIVALS);
     await story.join(['g1', 'g2']);
     story.on('send', ({ message }) => story.witness('met', isLockedReply(message)));
-    setRoundTrip(story, story.vary('round trip', [20, 20, 6]));
+    setRoundTrip(story, story.vary('round trip', [20, 20, 20, 6]));
     if (dice.chance(0.5)) crashMinorities(story);
-    const load = story.vary('load', ['all at once', 'dead client', 'all at once', 'burst']);
-    if (load === 'burst')
-      return runTransactions(story, { keys: KEYS, gap: 10, until: story.now() + 1000 });
+    const load = story.vary('load', ['all at once', 'dead client', 'burst']);
+    if (load === 'burst') {
+      const keys = dice.shuffled(KEYS).slice(0, 3);
+      return runTransactions(story, { keys, gap: 10, until: story.now() + 1000 });
+    }
     if (load === 'dead client') {
       let left = dice.integer(1, KEYS.length);
       onPrepared(story, 'c4', () => --left === 0 && story.crash('c4'));

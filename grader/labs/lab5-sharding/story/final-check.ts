@@ -48,7 +48,7 @@ class FinalCheck {
     const hasStore = this.#step >= 'B1' && story.serverIds.length > 0;
     if (hasStore && this.#listClients().length === 0)
       story.startClients(['reader'], story.hasTransactions ? 1 : 0);
-    // Part D requires a clerk to release an abandoned lock only on a fault-free network.
+    // Part D requires a clerk to release an abandoned lock only while no server is isolated.
     const majority =
       hasStore && !story.hasTransactions && endsWithBareMajority(story, this.#scenario)
         ? keepBareMajority(story, Object.values(story.serversOf(story.groupIds)))
@@ -151,7 +151,7 @@ class FinalCheck {
     // skip it in transaction scenarios, which restart groups themselves.
     if (!isBareMajority && !story.hasTransactions) {
       const group = { servers: listServers(), key: createKey(shardOf(key)), hasSnapshots: true };
-      // The assignment lets a lagging replica reply `wrong-group` without using the log. If a whole
+      // Released assignments let a lagging replica reply `wrong-group` on arrival. If a whole
       // group restarted from its log, every replica would lag, and no request would reach Raft.
       await varyRecovery(story, { ...group, needsSnapshot: group.servers.length > 1 });
     }

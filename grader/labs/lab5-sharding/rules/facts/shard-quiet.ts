@@ -3,7 +3,7 @@ import { QuietPeriodTracker } from '../../../../kit/quiet-period.ts';
 import type { RunFacts } from './run-facts.ts';
 
 /**
- * Tracks how long a sharded store has been fault-free. The directory and every group that is still
+ * Tracks how long a sharded store has been calm. The directory and every group that is still
  * needed must have a majority up. A controller may be down, as long as another one has since
  * started or received a change.
  */
@@ -15,7 +15,7 @@ export class ShardQuiet extends QuietPeriodTracker {
   readonly #asked = new Map<NodeId, Millis>();
 
   /**
-   * With `needsMap`, the fault-free period starts only once a shard map exists. Client calls need a
+   * With `needsMap`, the calm period starts only once a shard map exists. Client calls need a
    * map to succeed, but configuration changes don't.
    */
   constructor(facts: RunFacts, { needsMap = true } = {}) {

@@ -36,8 +36,8 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
   readonly #arrivedFor = new Map<Shard, number>();
   /** The delivery IDs of freezes that arrived after their migration's delete. */
   readonly #lateFreezes = new Set<number>();
-  /** The installs that have reached a server, as "shard num" strings. */
-  readonly #installs = new Set<string>();
+  /** The last install of each migration that has reached a server, keyed by "shard num". */
+  readonly #installs = new Map<string, SentStep>();
 
   checkStep(step: SentStep): void {
     const { method, from, to, args } = step;
@@ -53,10 +53,17 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
         [sent],
       );
     if (method !== 'DeleteShard' || map.isDone('InstallShard', { shard, num })) return;
+    const install = this.#installs.get(`${shard} ${num}`);
     const text =
       `${from} told ${to} to delete shard ${shard} for configuration ${num} before the new ` +
-      'owner had confirmed the install.';
-    this.report('installed-before-deleted', from, text, [sent]);
+      'owner had replied ok to the install. ' +
+      (install
+        ? `InstallShard reached ${install.to} and may have taken effect, but only an ok counts. ` +
+          'Repeat the freeze and the install until you get one.'
+        : 'No InstallShard has reached the new owner.');
+    const installed =
+      install && cite(install.event, `sends ${formatStep(install)} to ${install.to}`);
+    this.report('installed-before-deleted', from, text, installed ? [installed, sent] : [sent]);
   }
 
   /** Explains how a step contradicts the shard map, if it does. */
@@ -89,7 +96,7 @@ class StepRules extends RulesWithFacts<Context, RunFacts> {
     const { shard, num, state } = args;
     const name = `${shard} ${num}`;
     const isFirst = !this.#installs.has(name);
-    this.#installs.add(name);
+    this.#installs.set(name, step);
     const owner = this.facts.map.movesOf(num).find((move) => move.shard === shard)?.from;
     if (!isFirst || state !== null || !owner) return;
     const text =

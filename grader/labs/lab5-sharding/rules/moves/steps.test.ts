@@ -104,6 +104,7 @@ describe('installed-before-deleted', () => {
     run.sendStep('g1', 'DeleteShard', 0, 2);
     expect(run.brokenRules).toEqual(['installed-before-deleted']);
     expect(run.violations[0]).toMatchObject({ node: 'k1' });
+    expect(run.violations[0]?.text).toContain('InstallShard reached g2 and may have taken effect');
   });
 
   test('accepts an install that was confirmed to a different controller', () => {

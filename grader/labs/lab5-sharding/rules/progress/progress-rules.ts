@@ -72,8 +72,10 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly #overlaps = new OverlappingCalls();
   readonly obstacles = new Obstacles();
   readonly #open = new Map<number, Invocation>();
-  /** The call numbers of pending map changes and transactions. */
-  readonly #others = new Set<number>();
+  /** The pending calls, map changes and transactions that have a time limit, by call number. */
+  readonly #limited = new Set<number>();
+  /** The call numbers of everything that is pending on each clerk or controller. */
+  readonly #busy = new Map<string, Set<number>>();
   /** The directory requests of the last second, grouped by clerk and key. */
   readonly #reads = new Map<string, readonly EventOf<'send'>[]>();
 
@@ -93,9 +95,9 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     expectProgress(this.context, quiet, { ...requirement, timeout: MAX_TIME, report });
   }
 
-  #describeLimit(network: string): string {
+  #describeLimit(): string {
     return this.quiet.minority.isEmpty
-      ? `The limit on a ${network} network is ${formatMs(MAX_TIME)}.`
+      ? `The limit on a calm network is ${formatMs(MAX_TIME)}.`
       : `With a majority of each group connected, the limit is ${formatMs(MAX_MAJORITY_TIME)}.`;
   }
 
@@ -133,15 +135,26 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   expectChange(event: Invocation): void {
-    this.#others.add(event.call);
     this.#expectEnd('changes-succeed', event, formatChange(event.args[0] as Change), ALL_SHARDS);
   }
 
   expectOutcome(event: Invocation): void {
-    this.#others.add(event.call);
     const operations = event.args[1] as readonly TransactionOperation[];
     const shards = operations.map(({ key }) => shardOf(key));
     this.#expectEnd('transactions-succeed', event, formatTransaction(operations), shards);
+  }
+
+  /**
+   * Shrinking can produce a run that calls a clerk or controller while it is still busy. The
+   * contract rules that out, so none of the overlapping calls has to finish.
+   */
+  #recordCall({ node, call, method, args }: Invocation): void {
+    const clerk = method === 'change' ? 0 : Number(args[0]);
+    const callee = `${node} ${this.facts.world.node(node).life} ${clerk}`;
+    const calls = this.#busy.get(callee) ?? new Set();
+    if (calls.size === 0) this.#limited.add(call);
+    for (const other of calls) this.#limited.delete(other);
+    this.#busy.set(callee, calls.add(call));
   }
 
   #expectEnd(
@@ -151,11 +164,11 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     shards: readonly Shard[],
   ): void {
     const { node, call, at } = event;
+    this.#recordCall(event);
     const report = (now: Millis): void => {
       this.#reportOverlap();
       const waits =
-        `${node} has not finished ${asked} after ${formatMs(now - at)}. ` +
-        this.#describeLimit('calm');
+        `${node} has not finished ${asked} after ${formatMs(now - at)}. ` + this.#describeLimit();
       const called = cite(event, `starts ${asked}`);
       const move = this.#findOpenMove(shards);
       const stuck = move && this.stalls.describeMove(move);
@@ -178,14 +191,15 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     this.#expectProgress(rule === 'changes-succeed' ? this.quietForChanges : this.quiet, {
       node: this.facts.world.node(node),
       since: at,
-      isPending: () => this.#open.has(call) || this.#others.has(call),
+      isPending: () => this.#limited.has(call),
       report,
     });
   }
 
   checkAnswer(event: EventOf<'return'>): void {
     const { call, value, at } = event;
-    this.#others.delete(call);
+    this.#limited.delete(call);
+    for (const calls of this.#busy.values()) calls.delete(call);
     const asked = this.#open.get(call);
     this.#open.delete(call);
     if (!asked || (value as Outcome).status === 'ok') return;
@@ -232,7 +246,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
         node,
         text:
           `${text} Configuration ${num} was written ${formatMs(now - at)} ago. ` +
-          this.#describeLimit('fault-free'),
+          this.#describeLimit(),
         events: [cite(event, `holds configuration ${num}`), ...events],
       });
     };

@@ -13,6 +13,15 @@ describe('calls-succeed', () => {
     expect(run.at(6001).brokenRules).toEqual(['calls-succeed']);
   });
 
+  test('has no limit for calls that overlap on one clerk, as they can in a shrunk run', () => {
+    const run = startAll();
+    run.call('c1', get('a'));
+    run.transact('c1', get('b'));
+    expect(run.at(7000).brokenRules).toEqual([]);
+    run.call('c2', get('a'));
+    expect(run.at(13_100).brokenRules).toEqual(['calls-succeed']);
+  });
+
   test('a call may take longer while a group is down, or after a message is lost', () => {
     const down = startAll().crash('g1');
     down.call('c1', get('a'));

@@ -43,7 +43,8 @@ export class Obstacles {
     if (kind !== 'rpc-reply') return;
     this.#locks.delete(`${client} ${from}`);
     if (reply?.status !== 'locked') return;
-    const evidence = cite(event, `learns from ${from} that ${reply.by} has locked a key`);
+    const own = this.#owners.get(reply.by ?? '') === client ? 'its own transaction ' : '';
+    const evidence = cite(event, `learns from ${from} that ${own}${reply.by} has locked a key`);
     this.#locks.set(`${client} ${from}`, { client, by: reply.by ?? '', evidence });
   }
 

@@ -1,0 +1,108 @@
+/** The clerk that clients call. It routes each shard's Lab 4 clerk to that shard's owner. */
+import type { Args, Method, Millis, NodeId, Reply } from '#harness';
+import { start as kvNode } from '#lab4';
+import type { CallOptions, Clerk, ClientRequestArgs, KvProtocol, Operation, Outcome } from '#lab4';
+import { Configs } from './configs.ts';
+import { shardOf } from '../../../../../labs/lab5-sharding/types.ts';
+import type {
+  ClientEnv,
+  CreateClerk,
+  Shard,
+  ShardProtocol,
+  WrongGroup,
+} from '../../../../../labs/lab5-sharding/types.ts';
+import {
+  withCalls,
+  type RoutedArgs,
+  type RoutedMethod,
+  type RoutedReply,
+} from '../../../../../labs/lab5-sharding/with-calls.ts';
+
+/** Placeholder server IDs for a Lab 4 clerk. Each is an index into a group's server list. */
+const PLACES: readonly NodeId[] = ['0', '1', '2'];
+const PAUSE: Millis = 50;
+const MAX_TIMEOUT: Millis = 1000;
+
+export type Protocol = KvProtocol & ShardProtocol;
+export type OwnerReply<M extends Method<ShardProtocol>> =
+  | Exclude<Reply<Protocol, M>, WrongGroup>
+  | { status: 'not-leader' };
+
+export class RoutedClerk implements Clerk {
+  readonly env: ClientEnv;
+  readonly configs: Configs;
+  readonly clerks = new Map<Shard, Clerk>();
+  isReadingMap = false;
+
+  constructor(env: ClientEnv, directory: readonly NodeId[]) {
+    this.env = env;
+    this.configs = new Configs(env, directory);
+  }
+
+  /** Given: the shard's Lab 4 clerk handles sequence numbers, retries and the deadline. */
+  call(operation: Operation, options?: CallOptions): Promise<Outcome> {
+    const shard = shardOf(operation.key);
+    const clerk = this.clerks.get(shard) ?? this.createClerkOf(shard);
+    this.clerks.set(shard, clerk);
+    return clerk.call(operation, options);
+  }
+
+  createClerkOf(shard: Shard): Clerk {
+    const env = withCalls(this.env, (place, method, args, { timeout = 300 }) =>
+      this.route(shard, Number(place), method, args, timeout),
+    );
+    return kvNode.createClerk(env, PLACES);
+  }
+
+  /**
+   * B2. Sends a request to a server of the shard's current owner. Returns the reply, or undefined
+   * on a timeout. A Lab 4 clerk doesn't understand `wrong-group`, so decide how to handle that
+   * reply and what to return instead.
+   */
+  async route(
+    shard: Shard,
+    place: number,
+    method: RoutedMethod,
+    args: RoutedArgs,
+    timeout: Millis,
+  ): Promise<RoutedReply | undefined> {
+    const request = method === 'RegisterClient' ? { ...args, shard } : (args as ClientRequestArgs);
+    return this.sendToOwner(shard, place, method, request, timeout);
+  }
+
+  /** Sends one request, and turns `wrong-group` into `not-leader`. */
+  async sendToOwner<M extends Method<ShardProtocol>>(
+    shard: Shard,
+    place: number,
+    method: M,
+    args: Args<Protocol, M>,
+    timeout: Millis,
+  ): Promise<OwnerReply<M> | undefined> {
+    const deadline = this.env.now() + timeout;
+    const { shards, groups } = this.configs.newest;
+    const servers = groups[shards[shard] ?? ''];
+    if (servers) {
+      const server = servers[place % servers.length]!;
+      const options = { timeout: Math.min(timeout, MAX_TIMEOUT) };
+      const reply = await this.env.rpc.call(server, method, args, options);
+      if (reply === undefined) this.refreshMap();
+      if (reply?.status !== 'wrong-group') return reply as OwnerReply<M> | undefined;
+    }
+    this.refreshMap();
+    await this.env.sleep(Math.min(PAUSE, deadline - this.env.now()));
+    return { status: 'not-leader' };
+  }
+
+  /** Reads the directory in the background, unless it is doing so already. */
+  refreshMap(): void {
+    if (this.isReadingMap) return;
+    this.isReadingMap = true;
+    this.env.spawn('read the map', async () => {
+      await this.configs.read();
+      await this.env.sleep(PAUSE);
+      this.isReadingMap = false;
+    });
+  }
+}
+
+export const createClerk: CreateClerk = (env, directory) => new RoutedClerk(env, directory);
