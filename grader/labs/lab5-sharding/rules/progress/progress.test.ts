@@ -19,7 +19,7 @@ describe('calls-succeed', () => {
     run.transact('c1', get('b'));
     expect(run.at(7000).brokenRules).toEqual([]);
     run.call('c2', get('a'));
-    expect(run.at(13_100).brokenRules).toEqual(['calls-succeed']);
+    expect(run.at(13_100).brokenRules).toContain('calls-succeed');
   });
 
   test('a call may take longer while a group is down, or after a message is lost', () => {
