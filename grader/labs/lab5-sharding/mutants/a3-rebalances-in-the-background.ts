@@ -5,7 +5,7 @@ import { Configs } from '../../../../solutions/lab5-sharding/configs.ts';
 import { parts } from '../../../../solutions/lab5-sharding/index.ts';
 
 export const declaration = defineMutant({
-  mistake: 'A controller rebalances the map every second, which undoes earlier moves.',
+  mistake: 'A controller rebalances one shard every two seconds, which undoes earlier moves.',
   killers: ['5b-old-map'],
   rule: 'changes-on-request',
 });
@@ -13,7 +13,9 @@ export const declaration = defineMutant({
 async function rebalance(configs: Configs): Promise<void> {
   const { num, shards, groups } = await configs.read();
   const even = num === 0 ? shards : balanced(shards, Object.keys(groups));
-  if (even.join() !== shards.join()) await configs.create({ num: num + 1, groups, shards: even });
+  const shard = even.findIndex((owner, i) => owner !== shards[i]);
+  if (shard < 0) return;
+  await configs.create({ num: num + 1, groups, shards: shards.with(shard, even[shard] ?? null) });
 }
 
 export const start = startWith({
@@ -21,7 +23,7 @@ export const start = startWith({
   createController(env, directory) {
     const configs = new Configs(env, directory);
     env.spawn('rebalance', async () => {
-      for (; ; await env.sleep(1000)) await rebalance(configs);
+      for (; ; await env.sleep(2000)) await rebalance(configs);
     });
     return parts.createController(env, directory);
   },
