@@ -29,6 +29,86 @@ function createTasks(kind: Task['kind'], count: number, journal: Journal | undef
 const isCompleted = (task: Task): boolean => task.completedBy !== null;
 const needsBackup = (task: Task): boolean => !isCompleted(task) && task.runners.size === 1;
 
+/** The state that the workers' loops share. */
+type State = {
+  readonly env: MapReduceEnv;
+  readonly maps: readonly Task[];
+  readonly reduces: readonly Task[];
+  readonly waiting: Task[];
+};
+
+const isFinished = ({ reduces }: State): boolean => reduces.every(isCompleted);
+
+function chooseTask({ maps, reduces, waiting }: State): Task | undefined {
+  const kind = maps.every(isCompleted) ? 'reduce' : 'map';
+  const position = waiting.findIndex((task) => task.kind === kind);
+  if (position >= 0) return waiting.splice(position, 1)[0];
+  return (kind === 'map' ? maps : reduces).find(needsBackup);
+}
+
+function request({ env, maps }: State, worker: NodeId, task: Task): Promise<Progress | undefined> {
+  const options = { timeout: TIMEOUT };
+  if (task.kind === 'map') return env.rpc.call(worker, 'Map', { map: task.index }, options);
+  const sources = maps.map((map) => map.completedBy ?? '');
+  return env.rpc.call(worker, 'Reduce', { partition: task.index, sources }, options);
+}
+
+function complete({ env, maps, reduces }: State, task: Task, worker: NodeId): void {
+  if (isCompleted(task)) return;
+  task.completedBy = worker;
+  const memory: Journal = {
+    map: maps.map(({ completedBy }) => completedBy),
+    reduce: reduces.map(({ completedBy }) => completedBy),
+  };
+  env.disk.save({ memory });
+}
+
+function rerunMap({ maps, waiting }: State, { map, source }: Missing): void {
+  const task = maps[map];
+  if (task?.completedBy !== source) return; // The report is stale.
+  task.completedBy = null;
+  waiting.push(task);
+}
+
+async function runTask(state: State, worker: NodeId, task: Task): Promise<void> {
+  const { env, waiting } = state;
+  task.runners.add(worker);
+  let lastReply = env.now();
+  while (env.now() - lastReply < SILENCE) {
+    const reply = await request(state, worker, task);
+    if (reply === undefined) continue;
+    lastReply = env.now();
+    if (reply.completed) {
+      task.runners.delete(worker);
+      complete(state, task, worker);
+      return;
+    }
+    if (reply.missing !== undefined) {
+      task.runners.delete(worker);
+      for (const missing of reply.missing) rerunMap(state, missing);
+      waiting.push(task);
+      return;
+    }
+  }
+  task.runners.delete(worker);
+  waiting.push(task);
+  await waitForReply(state, worker, task);
+}
+
+/** Repeats a request to a silent worker until it replies. */
+async function waitForReply(state: State, worker: NodeId, task: Task): Promise<void> {
+  let reply: Progress | undefined;
+  while (reply === undefined && !isFinished(state)) reply = await request(state, worker, task);
+}
+
+async function keepBusy(state: State, worker: NodeId): Promise<void> {
+  while (!isFinished(state)) {
+    const task = chooseTask(state);
+    if (task === undefined) await state.env.sleep(POLL);
+    else await runTask(state, worker, task);
+  }
+}
+
 /** Runs a job, and resolves when all output files exist. */
 export async function runJob(
   env: MapReduceEnv,
@@ -40,82 +120,11 @@ export async function runJob(
   const reduces = createTasks('reduce', plan.reducers, journal);
   const waiting: Task[] = [...maps, ...reduces].filter((task) => !isCompleted(task));
 
-  const canReduce = (): boolean => maps.every(isCompleted);
-  const isFinished = (): boolean => reduces.every(isCompleted);
-
-  function chooseTask(): Task | undefined {
-    const kind = canReduce() ? 'reduce' : 'map';
-    const position = waiting.findIndex((task) => task.kind === kind);
-    if (position >= 0) return waiting.splice(position, 1)[0];
-    return (kind === 'map' ? maps : reduces).find(needsBackup);
-  }
-
-  function request(worker: NodeId, task: Task): Promise<Progress | undefined> {
-    const options = { timeout: TIMEOUT };
-    if (task.kind === 'map') return env.rpc.call(worker, 'Map', { map: task.index }, options);
-    const sources = maps.map((map) => map.completedBy ?? '');
-    return env.rpc.call(worker, 'Reduce', { partition: task.index, sources }, options);
-  }
-
-  function complete(task: Task, worker: NodeId): void {
-    if (isCompleted(task)) return;
-    task.completedBy = worker;
-    const memory: Journal = {
-      map: maps.map(({ completedBy }) => completedBy),
-      reduce: reduces.map(({ completedBy }) => completedBy),
-    };
-    env.disk.save({ memory });
-  }
-
-  function rerunMap({ map, source }: Missing): void {
-    const task = maps[map];
-    if (task?.completedBy !== source) return; // The report is stale.
-    task.completedBy = null;
-    waiting.push(task);
-  }
-
-  async function runTask(worker: NodeId, task: Task): Promise<void> {
-    task.runners.add(worker);
-    let lastReply = env.now();
-    while (env.now() - lastReply < SILENCE) {
-      const reply = await request(worker, task);
-      if (reply === undefined) continue;
-      lastReply = env.now();
-      if (reply.completed) {
-        task.runners.delete(worker);
-        complete(task, worker);
-        return;
-      }
-      if (reply.missing !== undefined) {
-        task.runners.delete(worker);
-        reply.missing.forEach(rerunMap);
-        waiting.push(task);
-        return;
-      }
-    }
-    task.runners.delete(worker);
-    waiting.push(task);
-    await waitForReply(worker, task);
-  }
-
-  /** Repeats a request to a silent worker until it replies. */
-  async function waitForReply(worker: NodeId, task: Task): Promise<void> {
-    let reply: Progress | undefined;
-    while (reply === undefined && !isFinished()) reply = await request(worker, task);
-  }
-
-  async function keepBusy(worker: NodeId): Promise<void> {
-    while (!isFinished()) {
-      const task = chooseTask();
-      if (task === undefined) await env.sleep(POLL);
-      else await runTask(worker, task);
-    }
-  }
-
+  const state: State = { env, maps, reduces, waiting };
   env.rpc.handle('Relay', async ({ source, map, partition }) => {
     const text = await env.rpc.call(source, 'Fetch', { map, partition });
     return text ?? null;
   });
-  for (const worker of workers) env.spawn(worker, () => keepBusy(worker));
-  while (!isFinished()) await env.sleep(POLL);
+  for (const worker of workers) env.spawn(worker, () => keepBusy(state, worker));
+  while (!isFinished(state)) await env.sleep(POLL);
 }

@@ -21,5 +21,5 @@ export function groupByKey(
     values.push(value);
     groups.set(key, values);
   }
-  return [...groups].sort(([a], [b]) => (a < b ? -1 : 1));
+  return [...groups].toSorted(([a], [b]) => (a < b ? -1 : 1));
 }

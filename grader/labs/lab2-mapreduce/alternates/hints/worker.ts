@@ -13,10 +13,7 @@ const STILL_RUNNING_AFTER: Millis = 200;
 const FETCH_TIMEOUT: Millis = 1000;
 const FETCH_TRIES = 3;
 
-export function createWorker(env: MapReduceEnv, job: Job, files: Files, coordinator: NodeId): void {
-  /** `outputs[map][partition]`: the pairs of a map task for one reduce task, as JSON. */
-  const outputs: (readonly string[])[] = [];
-
+function createRunOnce(env: MapReduceEnv) {
   /** The tasks that have started, by name. */
   const started = new Map<string, Promise<Progress>>();
 
@@ -30,13 +27,10 @@ export function createWorker(env: MapReduceEnv, job: Job, files: Files, coordina
     return progress;
   }
 
-  async function runMap(map: number): Promise<Progress> {
-    const input = job.inputs[map] ?? '';
-    const pairs = await job.map(input, await files.read(input));
-    outputs[map] = partitionPairs(pairs, job).map((part) => JSON.stringify(part));
-    return { completed: true };
-  }
+  return runOnce;
+}
 
+function createFetchPairs(env: MapReduceEnv, coordinator: NodeId) {
   /** The sources to fetch from through the coordinator. */
   const relayed = new Set<NodeId>();
 
@@ -56,6 +50,22 @@ export function createWorker(env: MapReduceEnv, job: Job, files: Files, coordina
       else relayed.add(source);
     }
     return null;
+  }
+
+  return fetchPairs;
+}
+
+export function createWorker(env: MapReduceEnv, job: Job, files: Files, coordinator: NodeId): void {
+  /** `outputs[map][partition]`: the pairs of a map task for one reduce task, as JSON. */
+  const outputs: (readonly string[])[] = [];
+  const runOnce = createRunOnce(env);
+  const fetchPairs = createFetchPairs(env, coordinator);
+
+  async function runMap(map: number): Promise<Progress> {
+    const input = job.inputs[map] ?? '';
+    const pairs = await job.map(input, await files.read(input));
+    outputs[map] = partitionPairs(pairs, job).map((part) => JSON.stringify(part));
+    return { completed: true };
   }
 
   async function runReduce(partition: number, sources: readonly NodeId[]): Promise<Progress> {
