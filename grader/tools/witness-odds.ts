@@ -1,6 +1,17 @@
 /**
  * Estimates the chance that none of a scenario's seeds reaches one of its coverage conditions
- * (witnesses). docs/measurements.md describes the method.
+ * (witnesses):
+ *
+ * 1. Each sampled run gets a fresh seed, whose number is picked at random from those that grading
+ *    may use. Grading uses each number once, which is at least as likely to reach a witness.
+ * 2. Laplace's rule of succession gives the chance that all of grading's seeds miss the witness.
+ *    The seeds count only as far as the event budget allows at the sample's mean run length.
+ * 3. Sampling (sample-witnesses.ts) stops when a scenario's chance is below an equal share of the
+ *    limit, or at the maximum sample size.
+ * 4. A program's chance is the sum over all its witnesses.
+ *
+ * `soak --witnesses` writes every hit rate to .grades/soak-labN.tsv. A second run samples only the
+ * programs and scenarios whose code has changed.
  */
 import type { SeedLimits } from '../engine/grading/seed-limits.ts';
 

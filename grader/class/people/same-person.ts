@@ -5,6 +5,7 @@ import { addTo } from './people.ts';
 import type { Roster } from './roster.ts';
 import { normalizeId, splitName } from './spelling.ts';
 
+/** The name and IDs in a roster row, used to find the same student in a later roster. */
 export const Person = z.object({
   /** The words of the name, sorted. */
   name: z.string(),

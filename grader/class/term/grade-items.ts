@@ -18,6 +18,7 @@ import {
 } from './ledger.ts';
 import { hasOtherPoints } from './released-points.ts';
 
+/** The assignment behind one of the table's columns. */
 export type GradeItem = Pick<
   SavedAssignment,
   'name' | 'lab' | 'target' | 'columnKey' | 'legacySalt'

@@ -1,4 +1,7 @@
-/** Measures how the cost of grading a class depends on `--jobs` and on the number of students. */
+/**
+ * Measures how the cost of grading a class depends on `--jobs` and on the number of students. The
+ * tables must be byte-identical. Memory is the sum of all processes' resident sizes.
+ */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';

@@ -1,4 +1,8 @@
-/** Measures the overhead of the `class` command, excluding grading, for 300 and 3,000 students. */
+/**
+ * Measures the overhead of the `class` command, excluding grading and Node's startup, for 300 and
+ * 3,000 students. The command reads a Brightspace download for Lab 1, matches students by name,
+ * fills in a column and writes the reports.
+ */
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';

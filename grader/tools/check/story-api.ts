@@ -1,5 +1,4 @@
 /** Generates the story API reference from doc comments. It relies on the formatter's layout. */
-import path from 'node:path';
 import { LABS } from '../../labs/index.ts';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
@@ -10,15 +9,14 @@ const INTRO = `# Story API
 <!-- Generated from doc comments by: npm run check story-api -- --fix -->
 
 The members of \`story\` in each lab. \`NodeId\` is a string, and \`Millis\` is a number of
-virtual milliseconds. See [Stories and faults](story.md) for scenario
-fields, events and \`story.nemesis\`.`;
+virtual milliseconds. To see the fields of any other type, hover over it or go to its definition in
+your editor. See [Stories and faults](story.md) for scenario fields, events and \`story.nemesis\`.`;
 
 const CLASS = /^export class (\w*Story|Puppet)\b(?: extends (\w+))? \{\n([^]*?)^\}/m;
 const COMMENT = / {2}\/\*\*((?:(?!\*\/)[^])*)\*\/\n/;
 /** Matches a class member's declaration, up to its body or semicolon. */
 const DECLARATION = / {2}(\w[^]*?)(?:(?<![:=&]) \{| =>|(?<=^ {2}\S.*|=\n.*);)$/;
 const MEMBER = new RegExp(`^(?:${COMMENT.source})?${DECLARATION.source}`, 'gm');
-const DEFINITION = /^(?:export )?((?:type|const) (\w+)\b[^]*?;)\n(?![ }])/gm;
 
 const flattenComment = (comment: string): string =>
   comment
@@ -50,23 +48,6 @@ const listMembers = (body: string): Member[] =>
     .filter(({ signature }) => !/^(#|(protected|override|constructor)\b)/.test(signature))
     .filter(({ comment }) => !comment.startsWith('@internal'));
 
-/**
- * Lists the definitions of the types and numeric constants used in the members' signatures. Also
- * follows references from one definition to another.
- */
-function listDefinitions(members: readonly Member[], sources: string): string[] {
-  const known = [...sources.matchAll(DEFINITION)].filter(([, code = '']) =>
-    /^type |= [\d_]+;$/.test(code),
-  );
-  const found = new Set(members.map(({ signature }) => signature));
-  for (const text of found)
-    for (const word of text.replaceAll(/\/\*.*?\*\/|\/\/[^\n]*/gs, '').match(/\b[A-Z]\w+/g) ?? []) {
-      const code = known.find(([, , name]) => name === word)?.[1];
-      if (code) found.add(code.replaceAll(/(?<!: |= |\()\breadonly /g, ''));
-    }
-  return [...found].slice(members.length);
-}
-
 function formatClass(tree: FileTree, file: string, problems: Problem[]): string[] {
   const [, name, base = 'Story', body] = CLASS.exec(tree.read(file)) ?? [];
   if (body === undefined) return [];
@@ -74,10 +55,6 @@ function formatClass(tree: FileTree, file: string, problems: Problem[]): string[
   const members = listMembers(body);
   for (const { signature, comment } of members)
     if (!comment) problems.push({ file, text: `${signature} needs a doc comment.` });
-  const given = (lab?.given ?? []).map((one) => `labs/${lab?.folder}/${one}`);
-  const beside = tree.files.filter((one) => lab && path.dirname(one) === path.dirname(file));
-  const definitions = listDefinitions(members, [file, ...given, ...beside].map(tree.read).join(''));
-  const types = ['```ts', ...definitions, '```'].join('\n');
   const rows = members.map(({ signature, comment }) => `- \`${signature}\` – ${comment}`);
   return [
     lab ? `## Lab ${lab.id.slice(3)}: ${name}` : '## Every lab',
@@ -86,7 +63,6 @@ function formatClass(tree: FileTree, file: string, problems: Problem[]): string[
       ? [`[types.ts](../labs/${lab.folder}/types.ts) defines the lab's messages and results.`]
       : []),
     rows.join('\n'),
-    ...(definitions.length > 0 ? ['Types and constants:', types] : []),
   ];
 }
 

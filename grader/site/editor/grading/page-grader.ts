@@ -1,5 +1,12 @@
 /**
  * The main thread's interface to the grader. Workers do the grading, so the page stays responsive.
+ * The page starts one worker for the grader (worker/), which starts more as the hosts that run the
+ * program (host/). All of them load `assets/grader-labN.js`.
+ *
+ * A small bundler (bundler/) handles typical programs. The page downloads esbuild only if a program
+ * fails to build, uses unusual syntax, or depends on the student's own earlier labs. A worker has
+ * no debugger and no CPU clock, so infinite loops are found by a counter that is added to every
+ * loop and function of the program.
  */
 import {
   BUNDLER_SCRIPT,

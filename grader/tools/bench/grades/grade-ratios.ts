@@ -1,4 +1,15 @@
-/** Times typical grading runs, most of them relative to an uncached run of the solution. */
+/**
+ * Times typical grading runs, most of them relative to an uncached run of the solution.
+ *
+ * Each case runs the real command in a temporary copy of the course, with `--jobs 1`, and measures
+ * the CPU time of all its processes. That needs a POSIX shell. The time excludes npm's startup and
+ * the one-time bundling after a course update. Only `watch` includes the type checker, which runs
+ * just for the files in labs/.
+ *
+ * The `explained` cases stop at the early explanation. A mutant isn't a student's code, so they
+ * don't include recording which lines ran. A bug in a later part, or one that only a later seed
+ * finds, is explained later than these.
+ */
 import { findLab } from '../../../labs/run-scenario.ts';
 import { CourseCopy } from './course-copy.ts';
 
