@@ -144,7 +144,8 @@ class IntentRules extends RulesWithFacts<Context, RunFacts> {
     const reportMissed = (since: Millis): void => {
       const text =
         `The application is still waiting for ${node} to report the outcome of the ` +
-        `${describeIntent(call)} after ${formatMs(ANSWER_DEADLINE)} of calm.${describeIgnored(call, since)}`;
+        `${describeIntent(call)} after ${formatMs(ANSWER_DEADLINE)} of calm.` +
+        describeIgnored(call, since);
       this.report('answers-eventually', node, text, [
         cite(event, `the application asks for the outcome of ${intent.name}`),
         ...this.#describeStall(call, since),

@@ -53,7 +53,8 @@ function reportUnanswered(call: Call, since: Millis, context: Context): void {
   const last = came.at(-1);
   const received = call.receivedReplies.find(({ isGenuine }) => isGenuine);
   const isAnswered = received !== undefined || (lastReplySent?.at ?? -Infinity) > since;
-  const text = `${describeCall(call)} is still pending after ${formatMs(context.now() - since)} of calm.`;
+  const waited = formatMs(context.now() - since);
+  const text = `${describeCall(call)} is still pending after ${waited} of calm.`;
   const report = (blamed: string, why: string, rows: Evidence[]): void =>
     context.report('answers-eventually', blamed, `${text} ${why}`, [
       citeCall(call),

@@ -1,11 +1,12 @@
-import { defineScenario, reachAgreement } from '#kit/lab3';
-import { beginSlowCalm } from '#kit/wide';
 import {
+  defineScenario,
+  reachAgreement,
   pickMinority,
   varyAnySize,
   varyFastNetwork,
   varyNetwork,
-} from '../story/contract-limits.ts';
+} from '#kit/lab3';
+import { beginSlowCalm } from '#kit/wide';
 
 export default defineScenario({
   steps: ['C1'],

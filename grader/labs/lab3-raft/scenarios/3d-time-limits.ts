@@ -1,6 +1,12 @@
-import { defineScenario, reachAgreement } from '#kit/lab3';
+import {
+  defineScenario,
+  reachAgreement,
+  pickMinority,
+  proposeBurst,
+  varyAnySize,
+  varyNetwork,
+} from '#kit/lab3';
 import { beginSlowCalm } from '#kit/wide';
-import { pickMinority, proposeBurst, varyAnySize, varyNetwork } from '../story/contract-limits.ts';
 
 export default defineScenario({
   steps: ['D3'],

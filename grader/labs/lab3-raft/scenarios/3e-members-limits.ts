@@ -5,9 +5,10 @@ import {
   requestChange,
   RULES_OF_FIXED_CLUSTERS,
   RULES_OF_MEMBERSHIP,
+  pickMinority,
+  varyNetwork,
 } from '#kit/lab3';
 import { beginSlowCalm } from '#kit/wide';
-import { pickMinority, varyNetwork } from '../story/contract-limits.ts';
 
 export default defineScenario({
   steps: ['E4'],

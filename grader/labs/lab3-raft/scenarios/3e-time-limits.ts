@@ -1,11 +1,14 @@
-import { defineScenario, reachAgreement, readFrom, transferLeadership } from '#kit/lab3';
 import {
+  defineScenario,
+  reachAgreement,
+  readFrom,
+  transferLeadership,
   pickMinority,
   proposeBurst,
   varyAnySize,
   varyFastNetwork,
   varyNetwork,
-} from '../story/contract-limits.ts';
+} from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E3'],

@@ -1,5 +1,4 @@
-import { defineScenario } from '#kit/lab5';
-import { crashMinorities, setRoundTrip } from '../story/slow-network.ts';
+import { defineScenario, crashMinorities, setRoundTrip } from '#kit/lab5';
 
 /** The corners of the range that the assignment gives for its time limits. */
 const CORNERS = {

@@ -1,5 +1,12 @@
-import { defineScenario, isLockedReply, onPrepared, readKeys, runTransactions } from '#kit/lab5';
-import { crashMinorities, setRoundTrip } from '../story/slow-network.ts';
+import {
+  defineScenario,
+  isLockedReply,
+  onPrepared,
+  readKeys,
+  runTransactions,
+  crashMinorities,
+  setRoundTrip,
+} from '#kit/lab5';
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 const RIVALS = ['c1', 'c2', 'c3', 'c4'];

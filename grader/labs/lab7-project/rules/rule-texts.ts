@@ -50,7 +50,8 @@ export const ruleTexts: readonly Rule[] = [
   {
     id: 'majority-answers',
     sentence:
-      'In a calm period, every call returns within 10 s, even if some servers stay down, as your claim allows.',
+      'In a calm period, every call returns within 10 s, even if some servers stay down, as your ' +
+      'claim allows.',
     from: 'A',
     note: '04-messages-and-rpc#timeouts',
     judgesSpeed: true,

@@ -90,11 +90,11 @@ test("a run that wasn't shrunk lists the faults in its trace, and says if it's p
 
 test('a folded timeline merges a broadcast into one row, except for its faults', () => {
   const send = { type: 'send', at: 1, node: 'n1', life: 1, number: 0, bytes: 1 } as const;
-  const way = { id: 4, from: 'n1', to: 'n4' };
+  const toN4 = { id: 4, from: 'n1', to: 'n4' };
   const tail: TraceEvent[] = [
     ...[2, 3, 4].map((id) => ({ ...send, id, to: `n${id}`, message: 'ask' })),
-    { ...way, type: 'hold', at: 1 },
-    { ...way, type: 'release', at: 9 },
+    { ...toN4, type: 'hold', at: 1 },
+    { ...toN4, type: 'release', at: 9 },
   ];
   const run = { tail, faultyMessages: [4] };
   const options = { width: 100, around: { at: 1, before: 3, after: 0 }, foldsBroadcasts: true };

@@ -2,12 +2,15 @@
 import { deferred, type NodeId, type Plain } from '#harness';
 import { findOwn } from '../../../../../labs/lab1-rpc/bank.ts';
 import { keepSending } from './retry.ts';
-import { isMessage, type RequestMessage } from '../../../../../labs/lab1-rpc/types.ts';
-import type {
-  CallId,
-  ClientEnv,
-  DurableClient,
-  Result,
+import {
+  isMessage,
+  type Args,
+  type CallId,
+  type ClientEnv,
+  type DurableClient,
+  type Method,
+  type RequestMessage,
+  type Result,
 } from '../../../../../labs/lab1-rpc/types.ts';
 
 type Unfinished = {
@@ -23,79 +26,89 @@ type Intents = { [intent: string]: Unfinished | Finished };
 type Memory = { name: string; nextNumber: number; intents: Intents };
 type PendingCall = { intent: string; resolve: (result: Result) => void };
 
-export function createDurableClient(env: ClientEnv): DurableClient {
-  let memory: Memory = (env.disk.load('memory') as Memory | undefined) ?? {
-    name: `${env.id}-${env.random()}`,
-    nextNumber: 1,
-    intents: {},
-  };
-  const pending = new Map<CallId, PendingCall>();
-  const outcomes = new Map<string, Promise<Result>>();
+class HintedDurableClient implements DurableClient {
+  readonly #env: ClientEnv;
+  #memory: Memory;
+  readonly #pending = new Map<CallId, PendingCall>();
+  readonly #outcomes = new Map<string, Promise<Result>>();
 
-  env.net.receive((message) => {
-    if (isMessage(message) && message.kind === 'reply') finish(message.id, message.result);
-  });
-
-  for (const [intent, call] of Object.entries(memory.intents)) {
-    if ('result' in call) outcomes.set(intent, Promise.resolve(call.result));
-    else start(intent, call);
+  constructor(env: ClientEnv) {
+    this.#env = env;
+    this.#memory = (env.disk.load('memory') as Memory | undefined) ?? {
+      name: `${env.id}-${env.random()}`,
+      nextNumber: 1,
+      intents: {},
+    };
+    env.net.receive((message) => {
+      if (isMessage(message) && message.kind === 'reply') this.#finish(message.id, message.result);
+    });
+    for (const [intent, call] of Object.entries(this.#memory.intents)) {
+      if ('result' in call) this.#outcomes.set(intent, Promise.resolve(call.result));
+      else this.#start(intent, call);
+    }
   }
 
-  function save(next: Memory): void {
-    memory = next;
-    env.disk.save({ memory });
+  #save(memory: Memory): void {
+    this.#memory = memory;
+    this.#env.disk.save({ memory });
   }
 
-  function update(intent: string, entry: Unfinished | Finished): void {
-    save({ ...memory, intents: { ...memory.intents, [intent]: entry } });
+  #update(intent: string, entry: Unfinished | Finished): void {
+    this.#save({ ...this.#memory, intents: { ...this.#memory.intents, [intent]: entry } });
   }
 
-  function discard(intent: string): void {
-    const intents = { ...memory.intents };
+  #discard(intent: string): void {
+    const intents = { ...this.#memory.intents };
     delete intents[intent];
-    save({ ...memory, intents });
-    outcomes.delete(intent);
+    this.#save({ ...this.#memory, intents });
+    this.#outcomes.delete(intent);
   }
 
   /** The lowest number of any unfinished intent, or the next unused number. */
-  function watermark(): number {
-    const unfinished = Object.values(memory.intents).filter((entry) => 'number' in entry);
-    return Math.min(memory.nextNumber, ...unfinished.map((entry) => entry.number));
+  #watermark(): number {
+    const unfinished = Object.values(this.#memory.intents).filter((entry) => 'number' in entry);
+    return Math.min(this.#memory.nextNumber, ...unfinished.map((entry) => entry.number));
   }
 
-  function start(intent: string, { id, to, method, args }: Unfinished): void {
+  #start(intent: string, { id, to, method, args }: Unfinished): void {
     const { promise, resolve } = deferred<Result>();
-    outcomes.set(intent, promise);
-    pending.set(id, { intent, resolve });
-    const request: RequestMessage = { kind: 'request', id, method, args };
-    keepSending(env, { to, request, isPending: () => pending.has(id), watermark });
+    this.#outcomes.set(intent, promise);
+    this.#pending.set(id, { intent, resolve });
+    keepSending(this.#env, {
+      to,
+      request: { kind: 'request', id, method, args } satisfies RequestMessage,
+      isPending: () => this.#pending.has(id),
+      watermark: () => this.#watermark(),
+    });
   }
 
-  function finish(id: CallId, result: Result): void {
-    const call = pending.get(id);
+  #finish(id: CallId, result: Result): void {
+    const call = this.#pending.get(id);
     if (!call) return;
-    pending.delete(id);
-    if ((memory.intents[call.intent] as Unfinished).forgotten) discard(call.intent);
-    else update(call.intent, { result });
+    this.#pending.delete(id);
+    if ((this.#memory.intents[call.intent] as Unfinished).forgotten) this.#discard(call.intent);
+    else this.#update(call.intent, { result });
     call.resolve(result);
   }
 
-  return {
-    intend(intent, to, method, args): void {
-      if (findOwn(memory.intents, intent)) return;
-      const { name, nextNumber: number } = memory;
-      const call: Unfinished = { id: `${name}/${number}`, number, to, method, args: { ...args } };
-      save({ name, nextNumber: number + 1, intents: { ...memory.intents, [intent]: call } });
-      start(intent, call);
-    },
-    outcome(intent: string): Promise<Result> {
-      return outcomes.get(intent)!;
-    },
-    forget(intent: string): void {
-      const entry = findOwn(memory.intents, intent);
-      if (!entry) return;
-      if ('result' in entry) discard(intent);
-      else update(intent, { ...entry, forgotten: true });
-    },
-  };
+  intend<M extends Method>(intent: string, to: NodeId, method: M, args: Args<M>): void {
+    const { name, nextNumber: number, intents } = this.#memory;
+    if (findOwn(intents, intent)) return;
+    const call: Unfinished = { id: `${name}/${number}`, number, to, method, args: { ...args } };
+    this.#save({ name, nextNumber: number + 1, intents: { ...intents, [intent]: call } });
+    this.#start(intent, call);
+  }
+
+  outcome(intent: string): Promise<Result> {
+    return this.#outcomes.get(intent) as Promise<Result>;
+  }
+
+  forget(intent: string): void {
+    const entry = findOwn(this.#memory.intents, intent);
+    if (!entry) return;
+    if ('result' in entry) this.#discard(intent);
+    else this.#update(intent, { ...entry, forgotten: true });
+  }
 }
+
+export const createDurableClient = (env: ClientEnv): DurableClient => new HintedDurableClient(env);

@@ -23,7 +23,7 @@ const NEW_CLIENT: ClientRecord = { watermark: 0, results: {} };
 function parseHeader({ id, extra }: RequestMessage): Header | undefined {
   const match = /^(.+-.+)\/(\d+)$/.exec(id);
   if (!match || typeof extra !== 'number') return undefined;
-  return { client: match[1]!, number: Number(match[2]), watermark: extra };
+  return { client: match[1] as string, number: Number(match[2]), watermark: extra };
 }
 
 export function createServer(env: ServerEnv, service: Service): void {

@@ -46,7 +46,7 @@ export function entriesFrom(log: Log, index: Index, most: number): readonly Entr
 export function compact(log: Log, index: Index): Log {
   return {
     lastIncludedIndex: index,
-    lastIncludedTerm: termAt(log, index)!,
+    lastIncludedTerm: termAt(log, index) as number,
     entries: log.entries.slice(position(log, index) + 1),
   };
 }

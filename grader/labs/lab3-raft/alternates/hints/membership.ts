@@ -16,7 +16,7 @@ export function newestConfiguration(
   upTo: Index,
 ): IndexedConfiguration {
   for (let index = upTo; index > log.lastIncludedIndex; index -= 1) {
-    const { command } = entryAt(log, index)!;
+    const command = entryAt(log, index)?.command ?? null;
     if (isConfiguration(command)) return { servers: command.servers, index };
   }
   return { servers: base, index: log.lastIncludedIndex };

@@ -185,12 +185,12 @@ class RaftServer implements Raft {
   saveLog(log: Log): void {
     if (log === this.log) return;
     this.env.disk.save({ log });
-    this.log = this.env.disk.load('log')!;
+    this.log = this.env.disk.load('log') as Log;
   }
 
   saveSnapshot(snapshot: Snapshot, log: Log): void {
     this.env.disk.save({ snapshot, log });
-    this.log = this.env.disk.load('log')!;
+    this.log = this.env.disk.load('log') as Log;
   }
 
   // ---- Terms ----
@@ -281,7 +281,7 @@ class RaftServer implements Raft {
       term: this.currentTerm,
       leaderId: this.env.id,
       prevLogIndex,
-      prevLogTerm: termAt(this.log, prevLogIndex)!,
+      prevLogTerm: termAt(this.log, prevLogIndex) as number,
       entries: entriesFrom(this.log, progress.nextIndex, MAX_ENTRIES),
       leaderCommit: this.commitIndex,
     };
@@ -300,7 +300,7 @@ class RaftServer implements Raft {
   }
 
   async sendSnapshot(peer: NodeId, progress: Progress): Promise<void> {
-    const snapshot = this.env.disk.load('snapshot')!;
+    const snapshot = this.env.disk.load('snapshot') as Snapshot;
     const args = { term: this.currentTerm, leaderId: this.env.id, ...snapshot };
     const reply = await this.env.rpc.call(peer, 'InstallSnapshot', args, CALL_OPTIONS);
     if (reply === undefined) return;
@@ -320,7 +320,7 @@ class RaftServer implements Raft {
 
   advanceCommit(): void {
     const matchIndexes = this.configuration().servers.map((server) =>
-      server === this.env.id ? lastIndex(this.log) : this.progress.get(server)!.matchIndex,
+      server === this.env.id ? lastIndex(this.log) : (this.progress.get(server)?.matchIndex ?? 0),
     );
     const index = majorityIndex(matchIndexes);
     if (index <= this.commitIndex || !mayCommit(this.log, index, this.currentTerm)) return;
@@ -333,7 +333,7 @@ class RaftServer implements Raft {
   applyCommitted(): void {
     while (this.lastApplied < this.commitIndex) {
       this.lastApplied += 1;
-      this.machine.apply(this.lastApplied, entryAt(this.log, this.lastApplied)!.command);
+      this.machine.apply(this.lastApplied, entryAt(this.log, this.lastApplied)?.command ?? null);
     }
   }
 

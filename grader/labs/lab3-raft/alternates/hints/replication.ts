@@ -43,8 +43,8 @@ export function followerCommit(commitIndex: Index, leaderCommit: Index, lastNew:
 
 /** B3. The highest index stored on a majority, given one match index per server. */
 export function majorityIndex(matchIndexes: readonly Index[]): Index {
-  const sorted = [...matchIndexes].sort((a, b) => a - b);
-  return sorted[Math.floor((sorted.length - 1) / 2)]!;
+  const sorted = matchIndexes.toSorted((a, b) => a - b);
+  return sorted[Math.floor((sorted.length - 1) / 2)] as number;
 }
 
 /** B3. Whether counting replicas is enough to commit this entry (§5.4.2, Figure 8). */
@@ -75,5 +75,5 @@ export function indexFromHint(log: Log, hint: ConflictHint): Index {
       if (termAt(log, index) === hint.conflictTerm) return index + 1;
     }
   }
-  return hint.conflictIndex!;
+  return hint.conflictIndex as number;
 }

@@ -122,7 +122,7 @@ export const challengeRuleTexts = [
   {
     id: 'read-is-answered',
     sentence:
-      'In a calm period, a leader that has committed an entry in its term answers ' + 'every read.',
+      'In a calm period, a leader that has committed an entry in its term answers every read.',
     from: 'E3',
     judgesSpeed: true,
     onRequest: true,

@@ -12,7 +12,7 @@ import type {
 /** A1. Keeps the groups' shard counts within one of each other, with as few moves as possible. */
 export const balanced: Balanced = (shards, groups) => {
   const countOf = (group: GroupId): number => shards.filter((owner) => owner === group).length;
-  const fullestFirst = [...groups].sort((a, b) => countOf(b) - countOf(a));
+  const fullestFirst = groups.toSorted((a, b) => countOf(b) - countOf(a));
   const share = Math.floor(SHARDS / groups.length);
   const extras = SHARDS % groups.length;
   const room = new Map<GroupId, number>(
@@ -20,11 +20,11 @@ export const balanced: Balanced = (shards, groups) => {
   );
   const hasRoom = (group: GroupId): boolean => (room.get(group) ?? 0) > 0;
   const giveTo = (group: GroupId): GroupId => {
-    room.set(group, room.get(group)! - 1);
+    room.set(group, (room.get(group) ?? 0) - 1);
     return group;
   };
   const kept = shards.map((owner) => (owner !== null && hasRoom(owner) ? giveTo(owner) : null));
-  return kept.map((owner) => owner ?? giveTo(groups.find(hasRoom)!));
+  return kept.map((owner) => owner ?? giveTo(groups.find(hasRoom) as GroupId));
 };
 
 /**
@@ -64,7 +64,7 @@ export function movesOf(before: Config, after: Config): readonly Move[] {
   return after.shards.flatMap((owner, shard): Move[] => {
     const oldOwner = before.shards[shard];
     if (owner === null || owner === oldOwner) return [];
-    const from = oldOwner ? before.groups[oldOwner]! : null;
-    return [{ shard, num: after.num, from, to: after.groups[owner]! }];
+    const from = oldOwner ? (before.groups[oldOwner] ?? []) : null;
+    return [{ shard, num: after.num, from, to: after.groups[owner] ?? [] }];
   });
 }

@@ -82,7 +82,7 @@ export class RoutedClerk implements Clerk {
     const { shards, groups } = this.configs.newest;
     const servers = groups[shards[shard] ?? ''];
     if (servers) {
-      const server = servers[place % servers.length]!;
+      const server = servers[place % servers.length] as NodeId;
       const options = { timeout: Math.min(timeout, MAX_TIMEOUT) };
       const reply = await this.env.rpc.call(server, method, args, options);
       if (reply === undefined) this.refreshMap();

@@ -106,11 +106,11 @@ export class ShardGroup implements Group, Machine {
   }
 
   stateOf(shard: Shard): KvState {
-    return this.holdings[shard]!.state;
+    return (this.holdings[shard] as Holding).state;
   }
 
   setState(shard: Shard, state: KvState): void {
-    this.setHolding(shard, { ...this.holdings[shard]!, state });
+    this.setHolding(shard, { ...(this.holdings[shard] as Holding), state });
   }
 
   setHolding(shard: Shard, held: Holding | undefined): void {

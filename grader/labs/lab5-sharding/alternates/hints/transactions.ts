@@ -54,7 +54,7 @@ type Applied = { state: LockingState; reply: Plain };
 
 function parseId(id: TransactionId): { clerkId: string; sequenceNum: number } {
   const [clerkId, sequenceNum] = id.split('#');
-  return { clerkId: clerkId!, sequenceNum: Number(sequenceNum) };
+  return { clerkId: clerkId as string, sequenceNum: Number(sequenceNum) };
 }
 
 function lockOn(state: LockingState, key: Key): Lock | undefined {
@@ -167,7 +167,9 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
     options?: { readonly within?: Millis },
   ): Promise<TransactionOutcome> {
     const deadline = this.env.now() + (options?.within ?? DEADLINE);
-    const shards = [...new Set(operations.map(({ key }) => shardOf(key)))].sort((a, b) => a - b);
+    const shards = [...new Set(operations.map(({ key }) => shardOf(key)))].toSorted(
+      (a, b) => a - b,
+    );
     this.aborted.clear();
     while (true) {
       const id = `${this.clerkId}#${++this.sequenceNum}`;
@@ -212,9 +214,9 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
       const inShard = operations.filter(({ key }) => shardOf(key) === shard);
       const answers = await this.lock({ id, shard, operations: inShard }, deadline);
       if (!answers || answers === 'over') return answers;
-      inShard.forEach(({ key }, i) => values.set(key, answers[i]!));
+      inShard.forEach(({ key }, i) => values.set(key, answers[i] ?? null));
     }
-    return operations.map(({ key }) => values.get(key)!);
+    return operations.map(({ key }) => values.get(key) ?? null);
   }
 
   async lock(args: PrepareArgs, deadline: Millis): Promise<Locked> {

@@ -1,2 +1,2 @@
-/** A single server also passes the step about partitions. */
-export { start } from '../step-c6/choice-single-server.ts';
+/** A single server passes the step about partitions. */
+export { start } from '../../mutants/shared/single-server.ts';

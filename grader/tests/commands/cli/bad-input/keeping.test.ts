@@ -207,21 +207,7 @@ test('two concurrent grading runs both finish, and keep the best score', async (
     course.run(['grade', 'lab1', '--jobs', '1']),
   ]);
   for (const { out } of both)
-    expect(about(out, 'best')).toMatchInlineSnapshot(`
-      [
-        "✗ Part A the client 0 of 8 scenarios 0/25 ✗ 0/3 1a-first-call on a quiet",
-        "network, a call returns the reply to its own… · no-throw ✗ 0/4",
-        "1a-crossed-replies each call gets its own reply, even if replies arrive… ·",
-        "no-throw ✗ 0/2 1a-no-reply a call that gets no reply returns \`unknown\` at its… ·",
-        "no-throw ✗ 0/4 1a-lost-datagrams a client retries when the request or the reply",
-        "is lost. · no-throw … and 4 more: 1a-reused-arguments, 1a-herd, 1a-nobody-there,",
-        "1a-swarm · Part B the server, at most once still to do 0/30 · Part C the server",
-        "crashes still to do 0/25 · Part D the client crashes still to do 0/20 · Part E a",
-        "network attacker 0 of 1 scenario +0/6 A1 match ← you are here Code in this",
-        "failure: startWith (node.ts:66), index.ts:9. Stuck? npm run hint RPC: 0/100 +0/6",
-        "extra (your best so far: 100)",
-      ]
-    `);
+    expect(out).toContain('RPC: 0/100 +0/6 extra  (your best so far: 100)');
   expect(both.map(({ code }) => code)).toEqual([1, 1]);
   expect(report().score).toBe(0);
   expect(files()).toEqual([

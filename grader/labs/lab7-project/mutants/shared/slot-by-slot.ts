@@ -2,13 +2,13 @@
  * A program that is safe, but misses the deadline in the unscored scenarios. A server appends one
  * call at a time to a log, and runs Paxos for every slot whose decision it hasn't heard.
  */
-import { FAULTS, type Start, type Value } from '../../../labs/lab7-project/types.ts';
-import { createConsensus } from '../../../solutions/lab7-project/consensus.ts';
+import { FAULTS, type Start, type Value } from '../../../../../labs/lab7-project/types.ts';
+import { createConsensus } from '../../../../../solutions/lab7-project/consensus.ts';
 import {
   StateMachine,
   type Command,
   type Operation,
-} from '../../../solutions/lab7-project/state-machine.ts';
+} from '../../../../../solutions/lab7-project/state-machine.ts';
 
 export const start: Start = (env, { servers }) => {
   const [paxos, machine] = [createConsensus(env, servers), new StateMachine()];
