@@ -1,15 +1,19 @@
-import { defineScenario } from '#kit/lab5';
+import { reliableLink } from '#harness';
+import { crowdShard, defineScenario } from '#kit/lab5';
+import type { ShardStory } from '../story/shard-story.ts';
 
 export default defineScenario({
   steps: ['B3'],
   points: 0,
-  title: "a clerk that knows a shard's owner doesn't need the directory.",
+  title: 'calls go on during a stuck migration, even if the directory is down or ends a session.',
   note: '19-sharding#find-the-group',
   shape: 'story',
-  seeds: 2,
+  seeds: 3,
   extraRules: ['serves-meanwhile', 'asks-seldom', 'ends-by-deadline'],
-  witnesses: { stuck: 'a call for a migrating shard failed while the directory was down' },
+  witnesses: { stuck: 'a migration was stuck while a clerk had trouble with the directory' },
   async run(story) {
+    if (story.vary('directory', ['down', 'down', 'expired']) === 'expired')
+      return callWithExpiredSession(story);
     story.startCluster({ groups: 2 });
     story.startClients(['c1']);
     // No shard has an owner yet.
@@ -30,3 +34,23 @@ export default defineScenario({
     await story.get('c1', { key: 'b', within: 1000 });
   },
 });
+
+/** c1's map is stale, the old owner is down, and the directory has expired c1's session. */
+async function callWithExpiredSession(story: ShardStory): Promise<void> {
+  story.startCluster({ groups: 2, servers: 3 });
+  story.nemesis.timeOut('g2c');
+  story.startClients(['c1']);
+  await story.join(['g1']);
+  await story.put('c1', { key: 'b' });
+  await story.join(['g2']);
+  const { num, shards } = story.map.newest;
+  const key = 'abcdefgh'.charAt(shards.indexOf('g2'));
+  // Each of these clerks opens a session with the directory to read the map.
+  await crowdShard(story, key);
+  story.crash('g1a', 'g1b', 'g1c');
+  void story.changeMap({ move: shards.indexOf('g1'), to: 'g2' });
+  story.witness('stuck', await story.waitForProgress(() => story.map.newest.num > num));
+  story.world.setDials({ ...reliableLink, latency: { kind: 'constant', value: 10 } });
+  await story.sleep(500);
+  await story.put('c1', { key, within: 1000 });
+}

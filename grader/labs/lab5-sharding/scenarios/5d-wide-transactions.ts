@@ -17,7 +17,7 @@ export default defineScenario({
   title: 'four clerks that compete for all shards finish their transactions in time.',
   note: '20-transactions#the-client-dies',
   shape: 'story',
-  seeds: 3,
+  seeds: 4,
   witnesses: { met: 'a transaction had to wait for a lock that a different one held' },
   async run(story) {
     const { dice } = story;
@@ -25,12 +25,24 @@ export default defineScenario({
     story.startClients(RIVALS);
     await story.join(['g1', 'g2']);
     story.on('send', ({ message }) => story.witness('met', isLockedReply(message)));
-    setRoundTrip(story, story.vary('round trip', [20, 20, 20, 6]));
+    setRoundTrip(story, story.vary('round trip', [20, 20, 20, 20, 6]));
     if (dice.chance(0.5)) crashMinorities(story);
-    const load = story.vary('load', ['all at once', 'dead client', 'burst']);
+    const load = story.vary('load', ['all at once', 'three dead', 'dead client', 'burst']);
     if (load === 'burst') {
       const keys = dice.shuffled(KEYS).slice(0, 3);
       return runTransactions(story, { keys, gap: 10, until: story.now() + 1000 });
+    }
+    if (load === 'three dead') {
+      // Each dead clerk holds its own key in every shard, so c1 meets their locks alternately.
+      const dead = RIVALS.slice(1);
+      const keysOf = (client: string): string[] => KEYS.map((key) => key + client);
+      for (const client of dead) {
+        let left = KEYS.length;
+        onPrepared(story, client, () => --left === 0 && story.crash(client));
+        void readKeys(story, client, keysOf(client));
+        if (!(await story.waitForProgress(() => !story.isUp(client)))) return;
+      }
+      return void (await readKeys(story, 'c1', dead.flatMap(keysOf)));
     }
     if (load === 'dead client') {
       let left = dice.integer(1, KEYS.length);

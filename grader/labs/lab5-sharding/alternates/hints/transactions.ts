@@ -149,7 +149,7 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
   sequenceNum = 0;
   /** The place of the server to try first in each group. */
   readonly places = new Map<GroupId, number>();
-  /** The first transaction of each clerk that this call has aborted. */
+  /** The last transaction of each clerk that this call has aborted. */
   readonly aborted = new Map<string, TransactionId>();
   isClearing = false;
   /** The transaction whose lock last blocked this clerk, and since when. */
@@ -246,10 +246,11 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
   onBlocked(shard: Shard, id: TransactionId): void {
     if (this.blocked?.by !== id) this.blocked = { by: id, since: this.env.now() };
     const { clerkId } = parseId(id);
-    const first = this.aborted.get(clerkId) ?? id;
-    const patience = first === id ? PATIENCE : LONG_PATIENCE;
-    if (this.isClearing || this.env.now() - this.blocked.since < patience) return;
-    this.aborted.set(clerkId, first);
+    const last = this.aborted.get(clerkId);
+    const patience = last === undefined ? PATIENCE : LONG_PATIENCE;
+    if (this.isClearing) return;
+    if (id !== last && this.env.now() - this.blocked.since < patience) return;
+    this.aborted.set(clerkId, id);
     this.isClearing = true;
     this.env.spawn('clear a lock', async () => {
       const deadline = this.env.now() + DEADLINE;
