@@ -1,6 +1,10 @@
+import fs from 'node:fs';
+import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { finishGrade, grade } from '../../../engine/grade.ts';
 import { createReplayTask } from '../../../engine/host/recheck-failures.ts';
+import { toShownFile } from '../../../engine/loader/stack-mapper.ts';
+import { ROOT } from '../../../engine/paths.ts';
 import { loadMutants } from '../../../engine/programs/implementations.ts';
 import { openSubmission } from '../../../engine/programs/submission.ts';
 import { withEvidence } from '../../../engine/recording/add-evidence.ts';
@@ -23,6 +27,17 @@ const ALWAYS = {
 };
 const MAX_EVENTS = 40_000;
 
+/** A report never quotes the course's programs, so treat a mutant's files as a student's. */
+function showSource(program) {
+  const { sources, sourcesContent, mappings } = JSON.parse(program.map);
+  const files = sources.map((source, i) => {
+    const file = toShownFile(source);
+    const read = () => sourcesContent?.[i] ?? fs.readFileSync(path.join(ROOT, file), 'utf8');
+    return /^(solutions|grader\/labs)\//.test(file) ? { file, lines: read().split('\n') } : null;
+  });
+  return { ...program, readStudentSource: () => ({ mappings, files }) };
+}
+
 const banks = await Promise.all(
   TESTED_LABS.map(async (lab) => ({
     lab,
@@ -38,7 +53,7 @@ describe.each(banks)('$id', ({ lab, mutants }) => {
 
   test.each(mutants)('the report of $name is true', async ({ name, entry, declaration }) => {
     const [kit, only] = [await loadKit(lab.id), ALWAYS[name] ?? declaration.killers[0]];
-    const program = (await openSubmission(lab, entry)).forScenario(only);
+    const program = showSource((await openSubmission(lab, entry)).forScenario(only));
     const runner = pool.runner ?? pool.workers;
     const { rows } = await finishGrade(grade({ target: { lab }, entry, only }, pool));
     const shrink = (_, task) => runner.run(program, task);
@@ -48,7 +63,9 @@ describe.each(banks)('$id', ({ lab, mutants }) => {
     if (!created) return; // A hang or a flood isn't saved.
     const { script, rules, options, run } = row.failure.shrunkRun;
     const rerun = { script, rules, options };
-    const recording = await recordExecution(runner, program, rerun, run, 'proof');
+    const recording = await recordExecution(pool.workers, program, rerun, run, 'proof');
+    // Only a very long run may be too slow to record.
+    if (run.events < MAX_EVENTS) expect(recording?.sites.length).toBeGreaterThan(0);
     const saved = parseStoredFailure(JSON.stringify(serializeSavedFailure(created)), [lab]);
     let outcome = await pool.workers.run(program, createReplayTask(saved, MAX_EVENTS));
     // A trace of large messages may exceed the size limit. Then compare only the descriptions.
