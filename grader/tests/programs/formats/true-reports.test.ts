@@ -22,6 +22,8 @@ import { findFalseStatements } from './find-false-statements.ts';
 const STRIDE = Number(process.env.REPORT_STRIDE ?? 60);
 /** Mutants and scenarios whose reports have the situations that are easiest to misdescribe. */
 const ALWAYS = {
+  'd1-intent-in-a-variable': '1d-intent', // A crash that an event triggers.
+  'd15-saves-the-object-later': '1d-two-banks', // Several calls of a function in one event.
   'b3-only-the-last-number': '4b-ghost', // A held copy.
   'e1-no-journal': '2e-restart-in-reduces', // A rule that cites a restart.
 };

@@ -16,6 +16,6 @@ test.each([
 ])('%s has a test file for each of %j', (folder, ids) => {
   for (const id of ids) {
     const file = path.join(ROOT, 'grader/tests', folder, `${id}.test.ts`);
-    expect(fs.readFileSync(file, 'utf8')).toContain(`('${id}');`);
+    expect(fs.readFileSync(file, 'utf8')).toMatch(new RegExp(`\\('${id}'[,)]`));
   }
 });
