@@ -70,6 +70,11 @@ class SoloLog implements Raft {
     return { index: this.#lastIndex, term };
   }
 
+  /** With one server, every saved entry is committed. A Lab 4 server may use this for its reads. */
+  readIndex(): Promise<Index> {
+    return Promise.resolve(this.#lastIndex);
+  }
+
   status(): { term: number; isLeader: boolean } {
     return { term: this.#term, isLeader: true };
   }

@@ -17,6 +17,7 @@ import { describeFailure } from '../describe-failure.ts';
 const { PAIR_SEEDS } = process.env;
 /** The scenarios that depend most on what the lower lab may choose, and always run on it. */
 const ALWAYS = {
+  'reads-by-index': ['5a-balanced'], // The directory's log must offer `readIndex`.
   batches: ['5b-one-group-is-down'], // Its clerk routes several requests at once.
   'choice-batching-replica': ['5b-names', '5b-under-way'], // It applies a batch at one index.
 };
