@@ -7,7 +7,7 @@ import { startWithClerk } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'A call that receives `session-expired` never returns.',
   killers: ['4c-many-clerks'],
-  rule: 'clerk-recovers',
+  rule: 'ends-by-deadline',
 });
 
 class Mutant extends KvClerk {
