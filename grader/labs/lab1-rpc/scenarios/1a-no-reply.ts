@@ -39,7 +39,7 @@ export default defineScenario({
     story.note(`${MAX_OPEN} calls overlap. Each has less time than the last, down to 0 ms.`);
     const crowd = [];
     for (let left = MAX_OPEN - 1; left >= 0; left--) {
-      crowd.push(story.deposit('c1', amount, { to: 'nobody', within: 50 * left }));
+      crowd.push(story.deposit('c1', amount, { to: 'nowhere', within: 50 * left }));
       await story.sleep(10);
     }
     await Promise.all(crowd);
