@@ -1,6 +1,5 @@
 import { reliableLink } from '#harness';
-import { crowdShard, defineScenario } from '#kit/lab5';
-import type { ShardStory } from '../story/shard-story.ts';
+import { crowdShard, defineScenario, type ShardStory } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['B3'],
