@@ -119,7 +119,7 @@ const INTRODUCTION = `# Mutants
 
 This page counts the *mechanical* mutants. Each is the solution with one statement deleted, or one
 of ${SAMPLE_SIZE} with a negated condition, a moved boundary, a dropped field or a dropped
-\`await\`. The scenarios of challenges count as killers. The hand-written mutants are the files in
+\`await\`. The scenarios of challenges count as killers. The declared mutants are the files in
 each lab's \`mutants/\`, and \`npm test mutants\` checks that they are all killed.
 
 A mutant is *killed* if it violates a rule or exceeds a time or memory limit. Losing points for a

@@ -49,7 +49,7 @@ export const MAINTAINER_COMMANDS = {
     purpose: "Run a lab's mutants (buggy programs) and show what catches each.",
     needs: 'clone',
     examples: [
-      ['lab1', 'the hand-written mutants'],
+      ['lab1', 'the declared mutants'],
       ['lab1 -- --mutant a4', 'only those with a4 in their name'],
       ['lab1 -- --mechanical', 'automatically generated mutants'],
       ['lab1 -- --waits', 'mutants with delays inserted'],
@@ -72,7 +72,7 @@ export const MAINTAINER_COMMANDS = {
       {
         flag: 'mutant',
         excludes: 'mechanical',
-        sentence: "--mutant selects hand-written mutants, so it can't be used with --mechanical.",
+        sentence: "--mutant selects declared mutants, so it can't be used with --mechanical.",
       },
       {
         flag: 'waits',

@@ -26,8 +26,11 @@ export const clerkRules = {
   },
 };
 
-/** Allows for clock drift and for timers that fire slightly late. */
-const tolerance = (within: Millis): Millis => 10 + within * 0.02;
+/**
+ * Allows for clock drift and for timers that fire slightly late. The minimum keeps Lab 5's short
+ * deadlines from failing a Lab 4 clerk whose small error passes with Lab 4's longer ones.
+ */
+const tolerance = (within: Millis): Millis => Math.max(25, 10 + within * 0.02);
 /**
  * The minimum delay before a call's deadline is checked again. One check isn't always enough,
  * because time doesn't count while the client is blocked.

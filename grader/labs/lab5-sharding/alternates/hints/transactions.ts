@@ -198,6 +198,7 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
     while (this.env.now() < deadline) {
       const outcome = await clerk.call(cas, { within: deadline - this.env.now() });
       if (outcome.status === 'ok') return outcome.answer;
+      await this.pause(deadline);
     }
     return undefined;
   }

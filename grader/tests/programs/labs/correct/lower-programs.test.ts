@@ -19,6 +19,7 @@ const { PAIR_SEEDS } = process.env;
 const ALWAYS = {
   'reads-by-index': ['5a-balanced'], // The directory's log must offer `readIndex`.
   batches: ['5b-one-group-is-down'], // Its clerk routes several requests at once.
+  'choice-rough-deadline': ['5b-old-map', '5d-dead-client'], // It's slightly early or late.
   'choice-batching-replica': ['5b-names', '5b-under-way'], // It applies a batch at one index.
 };
 

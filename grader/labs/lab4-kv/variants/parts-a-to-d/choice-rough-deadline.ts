@@ -1,0 +1,31 @@
+/**
+ * A clerk that meets its deadline only within the rules' tolerance. It gives up slightly early
+ * after a timeout, and doesn't shorten its last pause after a refusal.
+ */
+import type { Millis } from '#harness';
+import { SessionClerk } from '../../../../../solutions/lab4-kv/reads.ts';
+import { startWithClerk } from '../../mutants/shared/start-with.ts';
+
+const PAUSE: Millis = 20;
+const MARGIN: Millis = 2;
+
+class RoughClerk extends SessionClerk {
+  protected override tryOptions(deadline: Millis): { timeout: Millis } {
+    return super.tryOptions(deadline - MARGIN);
+  }
+
+  protected override async askUntil<Reply extends { status: string }>(
+    deadline: Millis,
+    ask: () => Promise<Reply | undefined>,
+  ): Promise<Reply | undefined> {
+    for (let refusals = 1; this.env.now() + 2 * MARGIN < deadline; refusals++) {
+      const reply = await ask();
+      if (reply && reply.status !== 'not-leader' && reply.status !== 'unknown') return reply;
+      this.askNext();
+      if (reply && refusals % this.servers.length === 0) await this.env.sleep(PAUSE);
+    }
+    return undefined;
+  }
+}
+
+export const start = startWithClerk(RoughClerk);
