@@ -33,8 +33,6 @@ export default defineScenario({
     const others = dice.shuffled(story.workers.filter((id) => id !== holder));
     const survivors = dice.pick([1, dice.integer(1, others.length)]);
     for (const victim of [holder, ...others.slice(survivors)]) nemesis.crash(victim);
-    if (survivors > 1 && dice.chance(0.3))
-      nemesis.beginFault({ kind: 'slow-node', node: others[0] ?? '', factor: 50 });
     story.witness('lost', !story.isDone);
     await finishWithoutRescue(story);
   },

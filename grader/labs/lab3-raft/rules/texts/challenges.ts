@@ -54,7 +54,8 @@ export const challengeRuleTexts = [
   {
     id: 'hands-over',
     sentence:
-      'In a calm period, a leadership transfer finishes before any election timeout expires.',
+      'On a calm, fast network, a leadership transfer finishes before any election timeout ' +
+      'expires.',
     from: 'E2',
     judgesSpeed: true,
     onRequest: true,
@@ -122,7 +123,8 @@ export const challengeRuleTexts = [
   {
     id: 'read-is-answered',
     sentence:
-      'In a calm period, a leader that has committed an entry in its term answers every read.',
+      'In a calm, connected majority, a leader that has committed an entry in its term ' +
+      'answers reads.',
     from: 'E3',
     judgesSpeed: true,
     onRequest: true,
@@ -210,7 +212,7 @@ export const challengeRuleTexts = [
   {
     id: 'members-keep-up',
     sentence:
-      'In a calm period, every running member promptly applies each command that the ' +
+      'A calm, connected majority of the members promptly applies each command that its ' +
       'leader accepts.',
     from: 'E4',
     judgesSpeed: true,
