@@ -32,10 +32,8 @@ export class FileBar {
     const { path, view } = this.#code;
     this.#work.replace(path, this.#work.findSkeleton(path) ?? '');
     view.focus();
-    const text =
-      `${this.nameFile(path)} was reset to its skeleton. ` +
-      'To undo this, press Ctrl+Z (⌘Z) or open “Earlier versions”.';
-    showNotice('kept', { text });
+    const text = `${this.nameFile(path)} was reset to its skeleton. To undo, press Ctrl+Z (⌘Z).`;
+    showNotice('kept', { text, buttons: { 'Earlier versions': () => find('versions').click() } });
   }
 
   /** Returns a display name: `client.ts` for this lab's file, `lab3-raft/log.ts` for another's. */

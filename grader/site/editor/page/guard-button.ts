@@ -12,7 +12,9 @@ export function guardButton<T extends HTMLElement>(button: T): T {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
     if (event.type === 'keyup') return;
-    if (event.key !== 'Enter' || !event.altKey) return button.after(advice);
+    // Ctrl+Alt+Enter is the shortcut for grading.
+    const isConfirmed = event.key === 'Enter' && event.altKey && !event.ctrlKey && !event.metaKey;
+    if (!isConfirmed) return button.after(advice);
     advice.remove();
     button.click();
   };
