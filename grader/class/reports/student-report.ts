@@ -5,10 +5,9 @@ import { createStyle } from '../../formats/text/terminal-style.ts';
 import { escapeLine } from '../../engine/base/escape-control-chars.ts';
 import type { Grade } from '../../engine/grade.ts';
 import { activeRules } from '../../engine/run/run.ts';
-import type { GradedScenario } from '../../engine/grading/score.ts';
 import { shownRun } from '../../engine/run/shown-run.ts';
 import { readSuite } from '../../engine/suites/suite.ts';
-import { hideScenarios } from '../../engine/suites/hide-scenarios.ts';
+import { hideScenarios, withoutReplay } from '../../engine/suites/hide-scenarios.ts';
 import type { CustomSuite } from '../../engine/suites/load-suite.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { packDocument, unpackDocument, type PackedDocument } from '../../viewer/packed-document.ts';
@@ -22,13 +21,6 @@ export type StudentReport = {
 };
 
 const FILE_STYLE = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
-
-/** Removes the replay command, which contains the secret salt and a temporary folder's path. */
-function withoutReplay(row: GradedScenario): GradedScenario {
-  if (!row.failure) return row;
-  const { replay: _, ...failure } = row.failure;
-  return { ...row, failure };
-}
 
 const hideSecrets = (grade: Grade, suite: CustomSuite | undefined): Grade =>
   suite ? hideScenarios(grade, suite) : { ...grade, rows: grade.rows.map(withoutReplay) };

@@ -30,5 +30,7 @@ export function explainNotGraded({ rows, stopped, notGraded }: Grade): string | 
     const count = causes.filter((other) => other === cause).length;
     return count === 0 ? [] : [`${count} scenario${count === 1 ? '' : 's'} ${text}`];
   });
+  if (causes.includes('budget') && rows.some(({ verdict }) => verdict === 'hung'))
+    sentences.push('The program hangs, and each hang uses up time, so fix that first.');
   return sentences.length === 0 ? undefined : `Not graded: ${sentences.join(' ')}`;
 }

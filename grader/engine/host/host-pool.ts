@@ -112,7 +112,7 @@ export class HostPool {
     const { code, task } = queued;
     const run: Host['run'] = (...args) => this.#runWithRetries(queued, args);
     let outcome = await run(code, task);
-    if (outcome.kind === 'hung' && task.type === 'run')
+    if (outcome.kind === 'hung' && task.type === 'run' && task.hangsAt === undefined)
       outcome = await locateEndlessLoop(code, task, outcome, run);
     if (!queued.isCanceled && !this.#ended) queued.settle(outcome);
   }

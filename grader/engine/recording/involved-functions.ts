@@ -30,6 +30,8 @@ export function listInvolvedFunctions(failure: FailureDetails): InvolvedFunction
     ),
   ];
   return all
-    .filter((one, i) => all.findIndex(({ name }) => name === one.name) === i)
+    .filter(
+      (one, i) => all.findIndex(({ name, file }) => name === one.name && file === one.file) === i,
+    )
     .map(({ name, file, line }) => ({ name, file, line }));
 }

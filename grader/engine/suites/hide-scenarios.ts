@@ -10,8 +10,8 @@ export type HidingSuite = { readonly manifest: Pick<SuiteManifest, 'shows' | 'sh
 export const visibilityOf = ({ manifest }: HidingSuite, id: string): Visibility =>
   (Object.hasOwn(manifest.showsFor, id) && manifest.showsFor[id]) || manifest.shows;
 
-/** Removes the replay command. Students can't run it, because they don't have the suite. */
-function withoutReplay({ printsReplay: _prints, ...row }: GradedScenario): GradedScenario {
+/** Removes the replay commands, which need a suite, a salt or a folder that students don't have. */
+export function withoutReplay({ printsReplay: _prints, ...row }: GradedScenario): GradedScenario {
   if (!row.failure) return row;
   const { replay: _, ...failure } = row.failure;
   return { ...row, failure };

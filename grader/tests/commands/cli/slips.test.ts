@@ -53,9 +53,18 @@ test('prints are shown at a todo, and a pass says how to see them', async () => 
   expect(out, 'only a given file printed').not.toContain('prints');
   course.write(CLIENT, printing);
   expect(await grade()).toContain('To see your prints: npm run replay 1a-first-call\n');
+  course.write('labs/lab1-rpc/say.ts', "export const say = (env: any) => env.trace('hello');");
+  const tracing = editSource(sample, 'this.begin(call);', 'say(this.env); $&');
+  course.write(CLIENT, `import { say } from './say.ts';\n${tracing}`);
+  expect(await grade(), 'a file that the student added').toContain('To see your prints');
   const todo = editSource(printing, 'this.begin(call);', "todo('A1');");
   course.write(CLIENT, `import { todo } from '#harness';\n${todo}`);
   expect(await grade()).toMatch(/MY PRINT\n.*npm run replay 1a-first-call\n/);
+});
+
+test("an unscored scenario's name leads to its step's hint", async () => {
+  const { out } = await course.run(['hint', '1b-slow-and-busy']);
+  expect(out).toMatch(/1b-slow-and-busy isn't scored[^]*B\d/);
 });
 
 test('a mistake in the worked example is shown once, with its line', async () => {

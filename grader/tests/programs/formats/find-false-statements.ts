@@ -62,6 +62,14 @@ const MESSAGE_FAULTS = {
   again: ({ type, copy }) => type === 'deliver' && copy > 0,
 };
 
+/** A list that leaves out a fault would hide a cause of the failure. */
+function checkUnlisted(faults, events) {
+  return events
+    .filter(({ type, phase }) => type === 'fault' && phase === 'begin')
+    .filter(({ text }) => !faults.some(({ fault }) => fault.startsWith(text)))
+    .map(({ text }) => `the fault "${text}" isn't listed`);
+}
+
 /** Matches each fault with an event of its own. */
 function checkFaults(faults, events) {
   const unused = new Set(events);
@@ -141,6 +149,7 @@ export function findFalseStatements(graded, replayed, recording, labels) {
     ...checkTimes(violation, events),
     ...checkCalm(violation, events),
     ...checkFaults(scriptFaults.filter(Boolean), events),
+    ...checkUnlisted(scriptFaults.filter(Boolean), events),
     ...checkFaults(faults.left, events),
     ...(graded.failedCalls ?? []).flatMap((call) =>
       isSent(call) ? [] : `"${call.text}" isn't sent at ${call.at} ms`,

@@ -14,6 +14,7 @@ import {
   work,
   writeFiles,
 } from '../../support/class/try-class.ts';
+import { readSampleFile } from '../../support/sample-program.ts';
 import { editSource } from '../../../tools/edit-source.ts';
 
 const SALT = 'wEqKrZtLmPoHsNcVbXyA';
@@ -57,6 +58,20 @@ test('reports use saved results, omit the salt, and move when a grade is reassig
   writeFiles(top, { 'grades.decisions.csv': 'submission,students\nibrand,oquen\n' });
   await runClass(top, { ...run, reports });
   expect(fs.readdirSync(reports).filter((name) => !name.includes('.'))).toEqual(['oquen']);
+});
+
+test('a passing report has no command that needs the salt or the temporary folder', async () => {
+  const printer = editSource(
+    readSampleFile('labs/lab1-rpc/client.ts'),
+    'this.begin(call);',
+    "console.log('hello'); $&",
+  );
+  const top = makeFolder({ 'in/ada/client.ts': printer });
+  const reports = path.join(top, 'reports');
+  await runClass(top, { only: '1a-first-call', seeds: 1, salt: SALT, runTasks: 'really', reports });
+  const text = readAll(reports)['ada/1a-first-call.txt'];
+  expect(text).toContain('✓');
+  expect(text).not.toContain('npm run replay');
 });
 
 test('a report omits everything that the suite hides', async () => {

@@ -65,7 +65,7 @@ export type RunWatcher = {
   readonly onProposalRefused?: (server: ServerState, command: Command, event: NodeEvent) => void;
   readonly onProposalAccepted?: (accepted: AcceptedProposal) => void;
   /** `status` has returned `value`, which hasn't been validated. */
-  readonly onStatus?: (server: ServerState, value: Plain, event: NodeEvent) => void;
+  readonly onStatus?: (server: ServerState, value: Plain, event: EventOf<'return'>) => void;
   readonly onApply?: (
     server: ServerState,
     index: Index,

@@ -1,9 +1,9 @@
 /** Checks that `status` is accurate and that a leader accepts proposals. */
-import type { Millis, Plain } from '#harness';
+import type { EventOf, Millis, Plain } from '#harness';
 import type { Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import { citeRequest } from '../cite-events.ts';
-import { cite, formatMs, isFields, toText } from '../../../../kit/values.ts';
+import { cite, formatMs, formatResult, isFields, toText } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { EventMoment, ServerMoment } from '../facts/challenge-history.ts';
 import type { NodeEvent, SentRequest } from '../facts/requests.ts';
@@ -51,9 +51,9 @@ const ownTimeSince = (server: ServerState, since: ServerMoment, at: Millis): Mil
 class LeaderAnswerRules extends RulesWithFacts<Context, RunFacts> {
   readonly #denials = new Map<ServerState, Denial>();
 
-  checkStatus(server: ServerState, value: Plain, event: NodeEvent): void {
+  checkStatus(server: ServerState, value: Plain, event: EventOf<'return'>): void {
     const { id, knownTerm, campaigns } = server;
-    const answer = `status returns ${toText(value)}`;
+    const answer = `status returns ${formatResult(event)}`;
     const report = (why: string): void =>
       this.report('reports-status', id, `On ${id}, ${answer}, but ${why}.`, [cite(event, answer)]);
     const { term, isLeader } = isFields(value) ? value : { term: null, isLeader: null };

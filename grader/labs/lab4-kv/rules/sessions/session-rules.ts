@@ -189,12 +189,13 @@ class AnswerRule extends Rules<Context> {
       isSameOperation(request, call);
     // Search from the end, since the match is nearly always the latest reply.
     if (this.#received.get(client)?.findLast(isOwn)) return;
+    const found = answer === undefined ? 'undefined' : formatValue(answer);
     const text =
-      `${describeCall(call)} returned ${formatValue(answer ?? null)}, but the clerk had not ` +
+      `${describeCall(call)} returned ${found}, but the clerk had not ` +
       'received an ok reply to this call with that `answer`.';
     this.report('returns-own-answer', client, text, [
       calledProof(call),
-      returnedProof(call, `the clerk returns: found ${formatValue(answer ?? null)}`),
+      returnedProof(call, `the clerk returns: found ${found}`),
     ]);
   }
 }
