@@ -32,7 +32,7 @@ class Variant extends ChallengeServer {
     const ask = async (peer: NodeId): Promise<void> => {
       let reply: RequestVoteReply | undefined;
       while (!reply && isOpen())
-        reply = await this.env.rpc.call(peer, 'PreVote', args, { timeout: 240 });
+        reply = await this.env.rpc.call(peer, 'PreVote', args, { timeout: 200 });
       if (!reply) return;
       if (!reply.voteGranted) return this.observeTerm(reply.term);
       if (isOpen() && this.hasMajority(wouldVote.add(peer))) this.becomeCandidate();
