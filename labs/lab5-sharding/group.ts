@@ -31,7 +31,9 @@ class ShardGroup implements Group, Machine {
   /** Given: submits a command to the log, and replies with what `apply` returned for it. */
   async submit<Reply>(command: Plain): Promise<Reply | { status: 'not-leader' | 'unknown' }> {
     const submitted = await this.replica.submit(command);
-    return submitted.status === 'applied' ? (submitted.result as Reply) : submitted;
+    if (submitted.status === 'applied') return submitted.result as Reply;
+    // Drop any leader hint, because the Lab 4 clerk doesn't know this group's server IDs.
+    return { status: submitted.status };
   }
 
   /** Given: reads a key from this server's local copy. */

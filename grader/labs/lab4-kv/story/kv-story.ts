@@ -123,6 +123,12 @@ export class KvStory extends RaftStory {
     if (clerks > 0) for (const id of ids) this.#failedCalls.set(id, new Map());
   }
 
+  /** @internal Starts a client whose clerk knows only one server, like those of Lab 5's directory. */
+  startClientOf(id: NodeId, server: NodeId): void {
+    this.#clientIds = [...this.#clientIds, id];
+    this.startNode(id, { servers: [server], clerks: 1 } satisfies NodeOptions);
+  }
+
   /** @internal Whether a client was started with at least one clerk. */
   hasClerk(client: NodeId): boolean {
     return this.#failedCalls.has(client);

@@ -30,6 +30,8 @@ export default defineScenario({
     if (silent) silent.end();
     await story.append('c1');
     await story.append('c2', { key: 'b' });
+    // Register first: Lab 4 doesn't test a pause between refused registrations.
+    if (hasMoved) await story.get('c1', { key: 'c' });
     await callDuringMove(story, groups);
     if (hasMoved) await story.waitForProgress(() => story.map.hasArrived());
     // With all groups down, the clerk must still return by its deadline, even if the deadline falls

@@ -1,5 +1,5 @@
 /**
- * A clerk that meets its deadline only within the rules' tolerance. It gives up slightly early
+ * A clerk that meets its deadline only as exactly as Lab 4 tests. It gives up slightly early
  * after a timeout, and doesn't shorten its last pause after a refusal.
  */
 import type { Millis } from '#harness';
@@ -7,9 +7,19 @@ import { SessionClerk } from '../../../../../solutions/lab4-kv/reads.ts';
 import { startWithClerk } from '../../mutants/shared/start-with.ts';
 
 const PAUSE: Millis = 20;
+/** No scored scenario refuses a registration near its deadline. */
+const REGISTRATION_PAUSE: Millis = 100;
 const MARGIN: Millis = 2;
 
 class RoughClerk extends SessionClerk {
+  #pause = PAUSE;
+
+  protected override async register(deadline: Millis): Promise<void> {
+    this.#pause = REGISTRATION_PAUSE;
+    await super.register(deadline);
+    this.#pause = PAUSE;
+  }
+
   protected override tryOptions(deadline: Millis): { timeout: Millis } {
     return super.tryOptions(deadline - MARGIN);
   }
@@ -22,7 +32,7 @@ class RoughClerk extends SessionClerk {
       const reply = await ask();
       if (reply && reply.status !== 'not-leader' && reply.status !== 'unknown') return reply;
       this.askNext();
-      if (reply && refusals % this.servers.length === 0) await this.env.sleep(PAUSE);
+      if (reply && refusals % this.servers.length === 0) await this.env.sleep(this.#pause);
     }
     return undefined;
   }

@@ -50,7 +50,9 @@ export class ShardGroup implements Group, Machine {
   /** Given: submits a command to the log, and replies with what `apply` returned for it. */
   async submit<Reply>(command: Plain): Promise<Reply | { status: 'not-leader' | 'unknown' }> {
     const submitted = await this.replica.submit(command);
-    return submitted.status === 'applied' ? (submitted.result as Reply) : submitted;
+    if (submitted.status === 'applied') return submitted.result as Reply;
+    // Drop any leader hint, because the Lab 4 clerk doesn't know this group's server IDs.
+    return { status: submitted.status };
   }
 
   /** Given: reads a key from this server's local copy. */
@@ -63,10 +65,10 @@ export class ShardGroup implements Group, Machine {
 
   /** B1: requests, registrations and new shards. B3: freeze, install with state. B5: delete. */
   apply(index: Index, command: Plain): Plain {
-    const entry = command as Command;
+    const entry = Object(command) as Command;
     if ('operation' in entry) return this.applyRequest(entry);
     if ('register' in entry) return this.applyRegistration(index, entry.register);
-    return this.applyStep(entry);
+    return 'step' in entry ? this.applyStep(entry) : null;
   }
 
   applyRequest(request: ClientRequestArgs): Plain {

@@ -120,7 +120,7 @@ class LockingGroup extends ShardGroup {
   }
 
   override apply(index: Index, command: Plain): Plain {
-    const entry = command as TransactionCommand;
+    const entry = Object(command) as TransactionCommand;
     if (entry.transaction === undefined) return super.apply(index, command);
     if (!isServing(this.holdings[entry.shard])) return { status: 'wrong-group' };
     const before = this.stateOf(entry.shard) as LockingState;

@@ -1,6 +1,7 @@
 import { testCorrectPrograms } from './shared-tests.ts';
 
 testCorrectPrograms('lab4', [
+  ['4b-one-server', '../../tests/support/odd-programs/needs-another-server.ts'],
   ['4b-slow-network', 'variants/parts-a-to-d/chattiest.ts'],
   ['4d-slow-reads', 'mutants/d2-followers-refuse.ts'],
   ['4d-index-outlives-leader', 'released'],

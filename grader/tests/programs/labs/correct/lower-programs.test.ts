@@ -20,6 +20,7 @@ const ALWAYS = {
   'reads-by-index': ['5a-balanced'], // The directory's log must offer `readIndex`.
   batches: ['5b-one-group-is-down'], // Its clerk routes several requests at once.
   'choice-rough-deadline': ['5b-old-map', '5d-dead-client'], // It's slightly early or late.
+  'choice-talkative-replica': ['5b-groups-of-three', '5d-half-told'], // It adds hints and no-ops.
   'choice-batching-replica': ['5b-names', '5b-under-way'], // It applies a batch at one index.
 };
 
