@@ -24,7 +24,7 @@ export class DesignTracker {
   isSticky = false;
   /** The number of PreVote requests so far. */
   preVotes = 0;
-  /** Each server's last received RequestVote. Removed once the server adopts the request's term. */
+  /** Each server's newest RequestVote by term. Removed once the server adopts that term. */
   readonly #voteRequests = new Map<NodeId, VoteRequest>();
 
   observe(event: TraceEvent): void {
@@ -33,8 +33,10 @@ export class DesignTracker {
     if (event.type !== 'deliver') return;
     const { node, at, message } = event;
     const request = parseRequest(message);
-    if (request?.method === 'RequestVote')
-      this.#voteRequests.set(node, { call: request.call, term: request.args.term, at });
+    if (request?.method !== 'RequestVote') return;
+    const { call, args } = request;
+    if (args.term >= (this.#voteRequests.get(node)?.term ?? 0))
+      this.#voteRequests.set(node, { call, term: args.term, at });
   }
 
   #observeSend({ node, at, message }: EventOf<'send'>): void {
