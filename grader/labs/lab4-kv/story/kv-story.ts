@@ -123,7 +123,7 @@ export class KvStory extends RaftStory {
     if (clerks > 0) for (const id of ids) this.#failedCalls.set(id, new Map());
   }
 
-  /** @internal Starts a client whose clerk knows only one server, like those of Lab 5's directory. */
+  /** @internal Starts a client whose clerk knows only one server, as in Lab 5's directory. */
   startClientOf(id: NodeId, server: NodeId): void {
     this.#clientIds = [...this.#clientIds, id];
     this.startNode(id, { servers: [server], clerks: 1 } satisfies NodeOptions);
