@@ -5,8 +5,9 @@ import type { TaskRunner } from './host-pool.ts';
 export const createOneOffRunner = (lab: Lab): TaskRunner => ({
   jobs: 1,
   async run(bundle, task) {
+    const { HostProgram } = await import('./host-program.ts');
     const { ProcessPool } = await import('./process-pool.ts');
-    const pool = new ProcessPool({ lab: lab.folder, scenarios: {} }, { jobs: 1 });
+    const pool = new ProcessPool(new HostProgram({ lab: lab.folder, scenarios: {} }), { jobs: 1 });
     return pool.run(bundle, task).finally(() => pool.end());
   },
 });

@@ -6,6 +6,7 @@ import { createJob, gradeJob } from '../../../../class/grading/grade-job.ts';
 import { loadGradingInputs } from '../../../../class/grading/grading-inputs.ts';
 import { runLocally } from '../../../../class/grading/run-locally.ts';
 import { encodeSuite, useQueuedSuite } from '../../../../class/queue/queued-suite.ts';
+import { HostProgram } from '../../../../engine/host/host-program.ts';
 import { ProcessPool } from '../../../../engine/host/process-pool.ts';
 import { OverloadBundleError } from '../../../../engine/loader/bundle-submission.ts';
 import { ROOT } from '../../../../engine/paths.ts';
@@ -124,7 +125,9 @@ test("a conflict marker in a given file isn't the student's fault", async () => 
 test('a pool repairs its program, but never switches to another', async ({ onTestFinished }) => {
   const file = path.join(createTestFolder('pinned-'), 'scenario.ts');
   fs.writeFileSync(file, 'export default 1;');
-  const pool = new ProcessPool({ lab: lab.folder, scenarios: { file } }, { jobs: 1 });
+  const pool = new ProcessPool(new HostProgram({ lab: lab.folder, scenarios: { file } }), {
+    jobs: 1,
+  });
   onTestFinished(() => pool.end());
   fs.truncateSync(path.join(String(await pool.identifyHosts()), 'host.mjs'));
   // Submit a syntax error. Getting `refused` back proves that the host started.
