@@ -5,12 +5,10 @@ import {
   listProblems,
   listTests,
   SEEDS_CUT,
+  toRepositoryPath,
   type ReportWriter,
   type TestResult,
 } from './results.ts';
-
-/** Makes a path relative to the student's repository, wherever that is checked out. */
-const toRepositoryPath = (place: string): string => place.replace(/^.*?(?=labs\/lab\d-)/, '');
 
 /** Percent-encodes the characters that would end a workflow command. */
 const escapeData = (text: string): string =>

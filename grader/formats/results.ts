@@ -50,12 +50,16 @@ const VERDICTS: Readonly<Record<Scenario['verdict'], string>> = {
   broken: 'This scenario could not be run. That is not your fault.',
 };
 
+/** Makes a path relative to the student's repository, wherever that is checked out. */
+export const toRepositoryPath = (place: string): string =>
+  place.replace(/^.*?(?=labs\/lab\d-)/, '');
+
 function describeFailure({ verdict, failure, unclaimed }: Scenario): string {
   if (unclaimed) return `Not claimed. To try this step, ${formatClaimAdvice(unclaimed)}.`;
   const { rule, text, node, at, places = [] } = failure ?? {};
   const where = node && at !== undefined ? ` (${node}, at ${at} ms)` : '';
   const said = rule === undefined ? text : `${rule}${where}: ${text}`;
-  const lines = places.slice(0, 3).map((place) => `  at ${place}`);
+  const lines = places.slice(0, 3).map((place) => `  at ${toRepositoryPath(place)}`);
   return [said ?? VERDICTS[verdict], ...lines].join('\n');
 }
 
@@ -72,7 +76,9 @@ const MAX_PROOF_CHARS = 300;
 function evidenceLines({ failure }: Scenario): string[] {
   const { proof = [], story, lastEvents = [], homeReplay } = failure ?? {};
   const steps = proof.map(({ at, node, text, place }) =>
-    escapeLine(`${at} ms  ${node}  ${cutText(text, MAX_PROOF_CHARS)}${place ? ` (${place})` : ''}`),
+    escapeLine(
+      `${at} ms  ${node}  ${cutText(text, MAX_PROOF_CHARS)}${place ? ` (${toRepositoryPath(place)})` : ''}`,
+    ),
   );
   const faults = story?.minimal ? story.faults.left.map(({ fault }) => escapeLine(fault)) : [];
   return [

@@ -76,6 +76,18 @@ test.skipIf(isWindows)('an autograder that cannot start says that nothing was gr
   expect([extra, status]).toEqual([{ not_graded: true }, 2]);
 });
 
+test('a rejected upload for a sum of steps is out of the points of those steps', () => {
+  const run = (...args: string[]): string =>
+    spawnSync(process.execPath, ['grader/start.mjs', ...args], { cwd: ROOT, encoding: 'utf8' })
+      .stdout;
+  writeFiles(inBox('essay'), { 'essay.txt': 'It was late.' });
+  const { score, of } = JSON.parse(
+    run('grade', 'lab1b1+lab1b2', '--entry', inBox('essay'), '--json'),
+  );
+  expect(score).toBe(0);
+  expect(run('gradescope', 'lab1b1+lab1b2', inBox('steps.zip'))).toContain(`points to ${of}.`);
+});
+
 test("a new autograder's salt and points are printed", () => {
   const file = inBox('new.zip');
   const start = [path.join(ROOT, 'grader/start.mjs'), 'gradescope', 'lab1a+lab1b', file];

@@ -52,6 +52,10 @@ test('a challenge gives no points on any platform', () => {
   expect(tests.find(({ name }) => name.startsWith('3e'))).toMatchObject({ score: 0, max_score: 0 });
 });
 
+test("a failure's location starts at the student's repository", () => {
+  expect(write('gradescope')).toContain('at labs/lab3-raft/votes.ts:12');
+});
+
 test('JUnit output is well-formed XML, whatever a program prints', async () => {
   const xml = write('junit');
   // Use the JSX parser, which has the same syntax for tags, attributes and entities.
