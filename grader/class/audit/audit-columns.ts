@@ -5,6 +5,7 @@ import { findTitle, isSameName } from '../tables/gradebook-column.ts';
 import { hasColumnId, pairColumns } from '../tables/pair-columns.ts';
 import { isPlaceholder, isSameGrade } from '../tables/statuses.ts';
 import { isTargetName, type GradeItem } from '../term/grade-items.ts';
+import { isSameWork } from '../term/move-grades.ts';
 import type { GradingSession } from '../term/open-session.ts';
 import type { AuditedCell, AuditedTable } from './read-cells.ts';
 
@@ -34,7 +35,10 @@ const listScored = (cells: readonly AuditedCell[], key: string): AuditedCell[] =
 /** Allows for a few manual grades, but not for two assignments that many students aced. */
 const MIN_AGREEMENT = 0.9;
 
-/** Whether the column `key` has the scores that were written to `own`, by default in the export. */
+/**
+ * Whether the column `key` has the scores that were written to `own`, or the manual grades that had
+ * replaced them. By default, it looks at the export.
+ */
 function holdsScores(
   own: readonly AuditedCell[],
   key: string,
@@ -42,7 +46,9 @@ function holdsScores(
 ): boolean {
   const filled = own.filter((cell) => !isPlaceholder(read(cell) ?? ''));
   const { length } = filled.filter((cell) =>
-    listWritten(cell).some((score) => isSameGrade(key, read(cell), `${score}`)),
+    [...listWritten(cell), cell.old?.rosterRow[cell.oldKey] ?? ''].some((grade) =>
+      isSameGrade(key, read(cell), `${grade}`),
+    ),
   );
   return length > own.length / 2 && length >= MIN_AGREEMENT * filled.length;
 }
@@ -70,15 +76,25 @@ export function listStrayMoves(
         (!located && isSameName(typedColumn, findTitle(showKey(key)))));
     if (isAskedFor) return [];
     if (located) return `${name} would move from ${showColumn(columnKey)} to ${showColumn(key)}.`;
-    return holdsScores(listScored(cells, key), key) ? [] : describeLostColumn(item, roster.file);
+    const holders = listKeys(roster.header).filter(
+      (one) => !before.rosterKeys.includes(one) && holdsScores(listScored(cells, key), one),
+    );
+    return holders.length === 1 && holders[0] === key ? [] : describeLostColumn(item, roster.file);
   });
 }
 
-/** Whether `--column` moves this run's grades, or names their column beyond doubt. */
+/** Whether `--column` moves this run's grades, or gives their column's full header. */
 export const isColumnConfirmed = ({ session, typedColumn = '' }: ColumnInputs): boolean =>
   session.columns.some(
     ({ key, formerKey = key }) =>
       typedColumn !== '' && (formerKey !== key || isSameName(typedColumn, showKey(key))),
+  );
+
+/** Whether `--column` has the value that selected this run's column before. */
+const isUsualColumn = ({ session, items, typedColumn = '' }: ColumnInputs): boolean =>
+  items.some(
+    ({ name, column = '' }) =>
+      name === session.columns[0]?.name && column !== '' && isSameName(typedColumn, column),
   );
 
 /**
@@ -86,13 +102,14 @@ export const isColumnConfirmed = ({ session, typedColumn = '' }: ColumnInputs): 
  * titles were probably swapped, or the column was renamed and a different one took its title.
  */
 export function listTakenTitles(run: ColumnInputs, cells: readonly AuditedCell[]): string[] {
-  const { columns, otherColumns, list, layout, pairs, column } = run.session;
+  const { columns, otherColumns, list, layout, pairs, column = -1 } = run.session;
   const { roster } = list;
-  if (!roster || column === undefined) return [];
+  if (!roster) return [];
+  // A command that is merely repeated confirms nothing.
+  const confirmed = isColumnConfirmed(run) && !isUsualColumn(run) && layout.roster[column];
   const oldKeys = new Map([...pairs].map(([old, key]) => [key, old]));
   return [...columns, ...otherColumns].flatMap(({ name, key }) => {
-    if (hasColumnId(key, roster) || (key === layout.roster[column] && isColumnConfirmed(run)))
-      return [];
+    if (hasColumnId(key, roster) || key === confirmed) return [];
     const own = listScored(cells, key);
     if (holdsScores(own, key)) return [];
     const heir = layout.roster.find((other) => {
@@ -117,8 +134,8 @@ function askAboutDroppedSuite({ session, hasDefaultTests }: ColumnInputs): strin
     const last = before.assignments.findLast(
       (one) => one.lab === lab && (pairs.get(one.columnKey) ?? one.columnKey) === key,
     );
-    const isSameWork = last?.target === target || !isTargetName(last?.target ?? '');
-    return hasDefaultTests && last?.suite && isSameWork
+    const isSameTarget = last?.target === target || !isTargetName(last?.target ?? '');
+    return hasDefaultTests && last?.suite && isSameTarget
       ? `? ${showColumn(key)} was last graded with a suite, but this run used the built-in ` +
           'tests. Rerun the command with --suites or --no-suites.'
       : [];
@@ -157,15 +174,78 @@ function askAboutTakenTitle({ session }: ColumnInputs, { keys, cells }: AuditedT
 }
 
 /** Asks about a `--column` that hasn't changed, but now selects a different column. */
-function askAboutTakenName({ session, items, typedColumn = '' }: ColumnInputs): string[] {
-  return session.columns.flatMap(({ name, key, formerKey = key }) => {
-    const { column = '' } = items.find((item) => item.name === name) ?? {};
-    return formerKey !== key && column !== '' && isSameName(typedColumn, column)
-      ? `? --column ${quote(column)} used to select ${showColumn(formerKey)}, and now selects ` +
-          `${showColumn(key)}. If that's a mistake, rerun the command with the full header.`
-      : [];
+const askAboutTakenName = (run: ColumnInputs): string[] =>
+  run.session.columns.flatMap(({ key, formerKey = key }) =>
+    formerKey !== key && isUsualColumn(run)
+      ? `? --column ${quote(run.typedColumn ?? '')} used to select ${showColumn(formerKey)}, and ` +
+        `now selects ${showColumn(key)}. If that's a mistake, rerun the command with the full header.`
+      : [],
+  );
+
+/** Matches the grade column of an export that covers only one assignment. */
+const GENERIC_TITLE = /^(grade|mark|score|points|points_awarded)$/i;
+
+/** Asks about a gradebook column whose grades give way to those of different work, or a trial. */
+function askAboutTakenColumn({ session, items }: ColumnInputs, { cells }: AuditedTable): string[] {
+  const { columns, pairs, column, list, isNewWorksheet } = session;
+  if (column === undefined || isNewWorksheet) return [];
+  return columns.flatMap((own) => {
+    const isGeneric =
+      GENERIC_TITLE.test(showKey(own.key)) && list.roster?.columns.Moodle === undefined;
+    if (isGeneric && !holdsScores(listScored(cells, own.key), own.key)) return [];
+    const last = items.find(
+      ({ columnKey, target }) =>
+        (pairs.get(columnKey) ?? columnKey) === own.key && isTargetName(target),
+    );
+    return !last || (isSameWork(last, own) && isTargetName(own.target))
+      ? []
+      : `? ${showColumn(own.key)} had the grades for ${last.target}, and now has those for ` +
+          `${own.target}. If that's a mistake, don't import the table. Grade ${last.target} again.`;
   });
 }
+
+const listGrades = (cells: readonly AuditedCell[]): string =>
+  cells.map(({ record, previous = '' }) => `${quote(previous)} for ${record.label}`).join(', ');
+
+/** Asks about the edits in a column that an assignment has left, since they may be meant for it. */
+const askAboutLeftEdits = ({ session }: ColumnInputs, { cells }: AuditedTable): string[] =>
+  session.columns.flatMap(({ name, key, formerKey = key }) => {
+    const left = cells.filter(
+      (cell) =>
+        cell.key === formerKey &&
+        cell.old?.manualEdits[cell.oldKey] !== undefined &&
+        cell.record.manualEdits[key] === undefined,
+    );
+    return session.column === undefined || formerKey === key || left.length === 0
+      ? []
+      : `? These edits didn't move from ${showColumn(formerKey)}: ${listGrades(left)}. ` +
+          `If they belong to ${name}, move them to ${showColumn(key)}.`;
+  });
+
+/** Asks about the manual grades of a column that seems to have been deleted and recreated. */
+const askAboutEmptiedColumn = ({ session }: ColumnInputs, { cells }: AuditedTable): string[] =>
+  [...new Set([...session.columns, ...session.otherColumns].map(({ key }) => key))].flatMap(
+    (key) => {
+      const own = cells.filter((cell) => cell.key === key && cell.exported !== undefined);
+      const filled = own.filter(({ old, oldKey }) => !isPlaceholder(old?.rosterRow[oldKey] ?? ''));
+      const lost = filled.filter(
+        (cell) =>
+          isSameGrade(key, cell.previous, cell.old?.rosterRow[cell.oldKey]) &&
+          ![cell.text, ...listWritten(cell)].some((one) =>
+            isSameGrade(key, cell.previous, `${one}`),
+          ),
+      );
+      // Clearing only the manual grades is the usual way to get the computed scores.
+      const isRecreated =
+        own.every(({ exported = '' }) => isPlaceholder(exported)) &&
+        (lost.length < filled.length ||
+          lost.some(({ oldKey }) => !pairColumns([], [oldKey], session.list.roster).has(oldKey)));
+      return isRecreated && lost.length > 0
+        ? `? ${showColumn(key)} is now empty in the gradebook, so these manual grades are gone: ` +
+            `${listGrades(lost)}. To keep one, enter it in the table.`
+        : [];
+    },
+  );
 
 /** Lists the previous table's columns that had grades or edits, and that this table leaves out. */
 function listHiddenKeys({ session }: ColumnInputs, { keys }: AuditedTable): string[] {
@@ -198,6 +278,9 @@ function askAboutUnknownColumns(run: ColumnInputs, table: AuditedTable): string[
 export const askAboutColumns = (run: ColumnInputs, table: AuditedTable): string[] => [
   ...askAboutDroppedSuite(run),
   ...askAboutTakenName(run),
+  ...askAboutTakenColumn(run, table),
+  ...askAboutLeftEdits(run, table),
+  ...askAboutEmptiedColumn(run, table),
   ...askAboutTakenTitle(run, table),
   ...listTakenTitles(run, table.cells).map((line) => `? ${line}`),
   ...askAboutUnknownColumns(run, table),

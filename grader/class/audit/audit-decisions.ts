@@ -1,15 +1,16 @@
 /** Checks that each row of the decisions file was applied, or belongs to another lab. */
 import { LABS } from '../../labs/index.ts';
+import type { Student } from '../people/class-list.ts';
 import type { Decision } from '../people/decision.ts';
 import { findNamedStudents, type Decisions } from '../people/decisions.ts';
 import { OWN_NOTE, simplifyColumn, type Override } from '../people/overrides.ts';
 import { quote } from '../submission/items.ts';
 import { hasOwnDecisions } from '../tables/class-files.ts';
 import { matchGradebookColumns } from '../tables/gradebook-column.ts';
-import type { ClassGrades } from '../term/compute-grades.ts';
+import type { ClassGrades, StudentGrade } from '../term/compute-grades.ts';
 import { appliesTo } from '../term/find-overrides.ts';
 import { isOverlapping, isTargetName, type GradeItem } from '../term/grade-items.ts';
-import { findPlatformTime } from '../term/lateness.ts';
+import { findPlatformTime, isBefore } from '../term/lateness.ts';
 import { digestOf } from '../term/ledger.ts';
 import { relativeToTable, type GradingSession } from '../term/open-session.ts';
 import { listTitles } from '../term/place-columns.ts';
@@ -48,8 +49,23 @@ const isCourseTarget = (name: string): boolean =>
       ),
     );
 
+/** Lists this run's items, and those that they have replaced in the same column. */
+function listOwnItems({ session, items }: DecisionInputs): Set<string> {
+  const { columns, ledger, pairs } = session;
+  const grades = ledger.students.flatMap((record) => record.grades);
+  const isReplaced = (item: GradeItem): boolean =>
+    columns.some(
+      ({ key, lab }) => lab === item.lab && key === (pairs.get(item.columnKey) ?? item.columnKey),
+    ) && !grades.some(({ gradeItem, columnKey }) => gradeItem === item.name && columnKey === '');
+  return new Set([...columns, ...items.filter(isReplaced)].map(({ name }) => name));
+}
+
 /** Explains why a row that this run didn't apply can't be left to a different run. */
-function checkUnapplied(row: Override, { session, items }: DecisionInputs): ReviewItem[] {
+function checkUnapplied(
+  row: Override,
+  { session, items }: DecisionInputs,
+  ours: ReadonlySet<string>,
+): ReviewItem[] {
   const { columns, otherColumns, files, list, column, ledger } = session;
   const names = columns.map(({ name }) => name).join(' or ');
   const flag = (reason: string, mayBeRight = !hasOwnDecisions(files)): ReviewItem[] => {
@@ -58,15 +74,14 @@ function checkUnapplied(row: Override, { session, items }: DecisionInputs): Revi
       `To apply the row to this run, enter ${names} under "lab".`;
     return [{ row, problem, mayBeRight }];
   };
-  const isOtherName = items.some(
-    ({ name }) => simplifyColumn(name) === row.lab && !columns.some((one) => one.name === name),
-  );
+  const isOtherName = items.some(({ name }) => simplifyColumn(name) === row.lab && !ours.has(name));
   if (columns.some((one) => appliesTo(row, one)))
     return flag(
       'names several columns',
       otherColumns.some(({ name }) => name === row.rawLab),
     );
-  if (isOtherName || otherColumns.some((one) => appliesTo(row, one))) return [];
+  if (isOtherName || otherColumns.some((one) => !ours.has(one.name) && appliesTo(row, one)))
+    return [];
   const leftTitles = columns.flatMap(({ key, formerKey = key }) =>
     formerKey === key ? [] : listTitles(ledger, formerKey),
   );
@@ -74,6 +89,8 @@ function checkUnapplied(row: Override, { session, items }: DecisionInputs): Revi
     return flag('is the column that these grades have just left', true);
   const matches = matchGradebookColumns(list.roster?.header ?? [], row.rawLab);
   if (isCourseTarget(row.lab)) {
+    if (!isTargetName(row.rawLab) && matches.includes(column ?? -1))
+      return flag("could mean a lab or this run's column", true);
     const isOurs = columns.some(
       ({ lab, target }) =>
         row.lab.startsWith(lab) && isTargetName(target) && isOverlapping(row.lab, target),
@@ -85,21 +102,39 @@ function checkUnapplied(row: Override, { session, items }: DecisionInputs): Revi
     : flag("isn't a lab or a column of this table");
 }
 
+/** Explains why a row had no effect on a student's grades, if it had none. */
+function explainNoEffect(
+  row: Override,
+  student: Student | undefined,
+  grades: readonly StudentGrade[],
+  label: string,
+): string | undefined {
+  const { attempts = [] } = student ?? {};
+  const times = [...(student?.times.values() ?? [])];
+  const adjusted = grades.find(({ adjustments }) => adjustments.includes(row));
+  if (row.points && !adjusted) return `${label} has no score to adjust.`;
+  if (adjusted?.manualGrade !== undefined)
+    return `the manual grade ${quote(adjusted.manualGrade)} for ${label} takes priority.`;
+  if (times.some(({ due, isLate }) => isLate && due && row.due && isBefore(row.due, due)))
+    return `its date is before the deadline that ${label} missed.`;
+  if (!row.handedIn) return undefined;
+  if (attempts.length > 0 && attempts.every((one) => findPlatformTime(one)))
+    return `the platform's timestamp for ${label} takes priority over "handed in".`;
+  return times.some(({ submittedAt, isLate }) => !submittedAt && isLate !== false)
+    ? `"submission" doesn't name the attempt that counts for ${label}.`
+    : undefined;
+}
+
 /** Finds the rows that matched a column and a student, but still had no effect. */
 function checkApplied({ session, grades }: DecisionInputs): ReviewItem[] {
   const students = new Map(session.list.students.map((one) => [one.studentKey, one]));
   return [...session.overrides].flatMap(([studentKey, rows]) => {
     const student = students.get(studentKey);
     const own = (student && grades.get(student)) ?? [];
-    const { attempts = [] } = student ?? {};
     const label = session.records.get(studentKey)?.label ?? 'the student';
     return rows.flatMap((row) => {
-      const isAdjusted = own.some(({ adjustments }) => adjustments.includes(row));
-      if (row.points && !isAdjusted)
-        return { row, problem: `${label} has no score to adjust.`, mayBeRight: true };
-      const isDated = attempts.length > 0 && attempts.every((one) => findPlatformTime(one));
-      const problem = `the platform's timestamp for ${label} takes priority over "handed in".`;
-      return row.handedIn && isDated ? { row, problem, mayBeRight: true } : [];
+      const problem = explainNoEffect(row, student, own, label);
+      return problem === undefined ? [] : { row, problem, mayBeRight: true };
     });
   });
 }
@@ -165,17 +200,20 @@ export function auditDecisions(run: DecisionInputs): string[] {
   const seen = new Set([...(ledger.seenDecisions ?? []), ...retired]);
   const applied = new Set([...overrides.values()].flat());
   const unapplied = decisions.overrides.filter((row) => !applied.has(row));
+  const [ours, names] = [listOwnItems(run), columns.map(({ name }) => name)];
   const addHashes = (items: readonly ReviewItem[], ...context: string[]) =>
     items.map((item) => ({ ...item, hash: hashRow(item.row, ...context) }));
   const open = [
     ...addHashes(
-      [...unapplied.flatMap((row) => checkUnapplied(row, run)), ...checkApplied(run)],
-      ...columns.map(({ name }) => name),
+      [...unapplied.flatMap((row) => checkUnapplied(row, run, ours)), ...checkApplied(run)],
+      ...names,
     ),
     ...checkNotes(run).flatMap((item) => addHashes([item], item.row.note)),
     ...addHashes([...checkAssignments(run), ...checkUnread(run, seen)]),
   ].filter(({ hash, mayBeRight }) => !mayBeRight || !seen.has(hash));
   for (const row of decisions.lines) seen.add(hashRow(row));
+  // A manual grade may later replace an adjusted score on purpose.
+  for (const row of applied) if (row.points) seen.add(hashRow(row, ...names));
   for (const { hash, mayBeRight } of open) if (mayBeRight) seen.add(hash);
   const ignored = decisions.ignoredColumns.filter((name) => !seen.has(digestOf(name)));
   for (const name of ignored) seen.add(digestOf(name));

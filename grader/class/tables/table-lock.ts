@@ -17,8 +17,11 @@ const HEARTBEAT_MS = 500;
  * aborts when it resumes.
  */
 const EXPIRY_MS = 30_000;
-/** The holder's clock may be behind ours, so watch even an old lock for a few heartbeats. */
-const MIN_WATCH_MS = 4 * HEARTBEAT_MS;
+/**
+ * The holder's clock may be behind ours, so watch even an old lock for this long. A network drive
+ * can take a few seconds to show a heartbeat.
+ */
+const MIN_WATCH_MS = 10 * HEARTBEAT_MS;
 const POLL_MS = 100;
 
 const HOST = encodeURIComponent(os.hostname());

@@ -8,7 +8,7 @@ import type { TableColumn } from './find-overrides.ts';
 import { addColumnNames, followColumns, listFilledKeys, locateColumns } from './follow-columns.ts';
 import type { GradeItem } from './grade-items.ts';
 import type { Ledger } from './ledger.ts';
-import { moveGrades } from './move-grades.ts';
+import { moveGrades, type Gradebook } from './move-grades.ts';
 
 type Setup = {
   readonly ledger: Ledger;
@@ -23,6 +23,7 @@ type PlacedColumns = {
   readonly pairs: ColumnPairs;
   readonly columns: readonly TableColumn[];
   readonly otherColumns: readonly TableColumn[];
+  readonly isNewWorksheet: boolean;
   readonly notes: readonly string[];
 };
 
@@ -77,12 +78,31 @@ function listOtherColumns(setup: Setup, pairs: ColumnPairs): TableColumn[] {
 }
 
 /** Returns the grades that a run without `--column` showed in added columns to the gradebook. */
-function restoreGrades({ ledger, layout, roster }: Setup, others: readonly TableColumn[]): void {
-  const grades = ledger.students.flatMap((record) => record.grades);
+function restoreGrades(book: Gradebook, others: readonly TableColumn[]): void {
+  const grades = book.students.flatMap((record) => record.grades);
   const isAway = ({ name, key }: TableColumn): boolean =>
-    layout.roster.includes(key) &&
+    book.layout.roster.includes(key) &&
     grades.some(({ gradeItem, columnKey }) => gradeItem === name && ![key, ''].includes(columnKey));
-  moveGrades(ledger.students, others.filter(isAway), layout, roster);
+  moveGrades(book, others.filter(isAway));
+}
+
+/** Returns a column that this run has left to the item that it had been taken from. */
+function returnColumn(book: Gradebook, { formerKey }: TableColumn, others: readonly TableColumn[]) {
+  const former = others.find(({ key }) => key === formerKey);
+  const isVacant = book.students.every(({ grades }) =>
+    grades.every(({ columnKey }) => columnKey !== formerKey),
+  );
+  if (former && isVacant) moveGrades(book, [former]);
+}
+
+/** All of Moodle's worksheets have the same columns, but each one renumbers the participants. */
+function hasNewParticipants({ ledger, layout, roster }: Setup): boolean {
+  const index = roster?.columns.Moodle;
+  if (!roster || index === undefined) return false;
+  const known = new Set(
+    ledger.students.map(({ rosterRow }) => rosterRow[layout.roster[index] ?? '']),
+  );
+  return !roster.rows.some((row) => known.has(row[index]?.trim()));
 }
 
 /** Warns about each item that has a gradebook column, for a run that doesn't fill it. */
@@ -97,13 +117,16 @@ const describeUnfilled = ({ items }: Setup, columns: readonly TableColumn[]): st
 
 /** @throws UsageError */
 export function placeColumns(setup: Setup): PlacedColumns {
-  const { ledger, layout, roster, title } = setup;
+  const { ledger, layout, roster, items, title } = setup;
   const pairs = title === undefined ? locateColumns(ledger, roster) : pairWithTyped(setup);
   const renames = followColumns(ledger, pairs);
   const columns = setup.columns.map((column) => nameColumn(column, setup, pairs));
   const otherColumns = listOtherColumns(setup, pairs);
-  if (title !== undefined) restoreGrades(setup, otherColumns);
-  const moves = moveGrades(ledger.students, columns, layout, roster);
+  const isNewWorksheet = hasNewParticipants(setup);
+  const book = { students: ledger.students, items, layout, isNewWorksheet };
+  if (title !== undefined) restoreGrades(book, otherColumns);
+  const moves = moveGrades(book, columns);
+  if (title !== undefined) for (const column of columns) returnColumn(book, column, otherColumns);
   const notes = [...renames, ...(title === undefined ? describeUnfilled(setup, columns) : moves)];
-  return { pairs, columns, otherColumns, notes };
+  return { pairs, columns, otherColumns, isNewWorksheet, notes };
 }

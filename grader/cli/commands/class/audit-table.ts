@@ -40,10 +40,11 @@ export type Audit = {
 /** Call before writing any file. @throws UsageError if the table would lose a grade */
 export function assertNothingLost(run: AuditedRun, table: TableWriter): void {
   const { cells } = readAuditedTable(run.session, table.preview());
+  const moves = listStrayMoves(run, cells);
   const losses = [
-    ...listStrayMoves(run, cells),
+    ...moves,
     // If several columns were renamed, the run that corrects one must not wait for the others.
-    ...(isColumnConfirmed(run) ? [] : listTakenTitles(run, cells)),
+    ...(moves.length > 0 || isColumnConfirmed(run) ? [] : listTakenTitles(run, cells)),
     ...listLosses(cells, { ...run, wasEdited: false }),
   ];
   if (losses.length === 0) return;
@@ -123,9 +124,7 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
       listDropped(session),
       '',
     ),
-    ...(session.column === undefined
-      ? []
-      : describeImport(listImportChanges(cells, session), cells)),
+    ...describeImport(listImportChanges(cells, session), cells),
     ...describeBlocked(blocked),
     ...listSection(
       "? This run's inputs don't explain these cells. Check them before you import",

@@ -46,7 +46,7 @@ function checkForgottenPenalty(
     if (count === 0) return [];
     return (
       `? ${formatCount(count, 'submission')} may be late, but this run applies no penalty. Rerun ` +
-      `the command with --due "${typed}" --late ${late}, or waive the penalty with --late 0.`
+      `the command with --due "${typed}" --late ${late}. To waive the penalty, use --late 0 there.`
     );
   });
 }

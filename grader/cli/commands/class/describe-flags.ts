@@ -85,22 +85,25 @@ export const askAboutLookalikes = ({ query, item }: ItemMatch, table: KnownTable
         `new column, and rerun with ${showSuite(other.suite, table)}.`,
     );
 
+const EARLIER_REPORTS =
+  'Until you regrade the other downloads, their reports show what the earlier suite allowed.';
+
 export function describeSuiteChanges(
-  { suites }: Flags<'class'>,
+  { suites, reports }: Flags<'class'>,
   now: SavedSuite | undefined,
   { suite: old }: GradeItem,
   table: KnownTable,
 ): string[] {
   const [before, after] = [showSuite(old, table), showSuite(now, table)];
+  const isChanged = now && old?.digest && old.digest !== now.digest;
   const isNewlyRecorded = now && old && old.path === undefined;
   return [
     ...(now && suites === undefined ? [`Reusing ${after} from the previous run.`] : []),
     ...(before === after || isNewlyRecorded
       ? []
       : [`The previous run used ${before}; this run uses ${after}.`]),
-    ...(now && old?.digest && old.digest !== now.digest
-      ? ['The suite has changed since the previous run.']
-      : []),
+    ...(isChanged ? ['The suite has changed since the previous run.'] : []),
+    ...(isChanged && reports !== undefined ? [EARLIER_REPORTS] : []),
   ];
 }
 

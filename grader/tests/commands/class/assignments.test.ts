@@ -291,5 +291,6 @@ test('changing what a suite shows makes no grade outdated', async () => {
   await run(LATE);
   const manifest = fs.readFileSync(`${top}/a/tests/lab.ts`, 'utf8');
   writeFiles(top, { 'a/tests/lab.ts': manifest.replace('parts:', "shows: 'claim', $&") });
-  expect(await run()).toMatchObject({ code: 0, said: expect.stringContaining('1 new grade') });
+  const { code, said } = await run({ reports: `${top}/reports` });
+  expect([code, said]).toEqual([0, expect.stringMatching(/earlier suite allowed[^]*1 new grade/)]);
 });

@@ -75,6 +75,7 @@ function describeRun(key: string, more: Partial<ColumnInputs>): ColumnInputs {
     columns: [{ ...item, key, formerKey: item.columnKey }],
     otherColumns: [],
     pairs: new Map(),
+    layout: { roster: [] },
     before: { rosterKeys: [item.columnKey], columnKeys: [], assignments: [item] },
     list: { roster: { header: ['Lab 1', 'Lab 1 journal'], rows: [], columns: {} } },
   };

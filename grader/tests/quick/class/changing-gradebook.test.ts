@@ -1,68 +1,24 @@
-/** A gradebook whose columns and statuses change between runs, and the decisions that name them. */
+/** A gradebook whose columns and statuses change between runs. */
 import fs from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readVersions } from '../../../class/grading/course-version.ts';
 import { parseRoster } from '../../../class/people/roster.ts';
 import { listKeys } from '../../../class/tables/cells.ts';
-import { formatCsv, splitCsv } from '../../../class/tables/csv.ts';
+import { splitCsv } from '../../../class/tables/csv.ts';
 import { pairColumns } from '../../../class/tables/pair-columns.ts';
 import { stripStatus } from '../../../class/tables/statuses.ts';
-import { Gradebook, PLATFORMS, type Platform } from '../../support/class/gradebook.ts';
+import { Gradebook, PLATFORMS } from '../../support/class/gradebook.ts';
+import { LAB2, startTerm } from '../../support/class/start-term.ts';
 import {
   CLIENT,
-  makeFolder,
   readScores,
   runClass,
   work,
   writeFiles,
   zip,
   type ClassRun,
-  type Files,
 } from '../../support/class/try-class.ts';
-
-const HEADER = 'submission,students,note,lab,due,points,handed in';
-const LAB2 = { download: 'two', labs: ['lab2'] };
-
-/** Grades Ada's 7 points into "Lab 1". Bo's late work is worth 5, and Cy submits nothing. */
-async function startTerm(platform: Platform, files: Files = {}, flags: ClassRun = {}) {
-  const book = new Gradebook(platform, ['ada', 'bo', 'cy']);
-  const [lab, second] = [book.add('Lab 1'), book.add('MapReduce')];
-  const top = makeFolder({
-    'in/ada.zip': work(7),
-    'late/bo.zip': work(5),
-    'two/ada.zip': zip({ 'labs/lab2-mapreduce/worker.ts': '9' }),
-    ...files,
-  });
-  let table: string[][] = [];
-  async function run(typed: ClassRun = {}, columns = book.columns) {
-    writeFiles(top, { 'roster.csv': book.export(columns) });
-    const { code, said, read } = await runClass(top, typed);
-    table = read('grades.csv');
-    const grades = book.readGrades(table);
-    return { code, said, cells: columns.map((_, i) => grades.map((row) => row[i]).join()) };
-  }
-  function edit(login: string, text: string): void {
-    const row =
-      table.find((cells) => cells.some((cell) => cell.replace(/^#|@.*/, '') === login)) ?? [];
-    row[book.format.header.length] = text;
-    writeFiles(top, { 'grades.csv': formatCsv(table) });
-  }
-  const decide = (...rows: string[]): void =>
-    writeFiles(top, { 'grades.decisions.csv': [HEADER, ...rows, ''].join('\n') });
-  const first = await run({ column: book.typeTitle(lab), ...flags });
-  return {
-    top,
-    book,
-    lab,
-    second,
-    first,
-    run,
-    edit,
-    decide,
-    importTable: () => book.import(table),
-  };
-}
 
 describe('a column keeps its identity', () => {
   test.each(PLATFORMS)('%s: scores, edits and decisions follow a rename', async (platform) => {
@@ -146,11 +102,61 @@ describe('a column keeps its identity', () => {
     importTable();
     [lab.title, second.title] = [second.title, lab.title];
     await expect(run({ download: 'late' })).rejects.toThrow('are now in "Assignment: MapReduce');
-    expect((await run({ download: 'late', column: book.typeTitle(lab) })).code).toBe(0);
+    // Lab 1 takes the title that Lab 2's grades were under, so Lab 2 needs a run too.
+    const { code } = await run({ download: 'late', column: book.typeTitle(lab) });
+    expect(code).toBe(isGraded ? 1 : 0);
     expect(await run({ ...LAB2, column: book.typeTitle(second) })).toMatchObject({
       code: 0,
       cells: ['7,5,', '9,,'],
     });
+  });
+
+  test('repeating the usual --column does not confirm swapped titles', async () => {
+    const { lab, second, run, importTable } = await startTerm('spreadsheet');
+    importTable();
+    [lab.title, second.title] = [second.title, lab.title];
+    const review = { code: 1, said: expect.stringContaining('are now in "MapReduce"') };
+    expect(await run({ download: 'late', column: 'Lab 1' })).toMatchObject(review);
+  });
+
+  test('swapped titles are noticed without --column, and despite manual grades', async () => {
+    const { lab, second, run, importTable } = await startTerm('Brightspace');
+    await run({ download: 'late' });
+    importTable();
+    lab.cells['ada'] = '8';
+    await run();
+    [lab.title, second.title] = [second.title, lab.title];
+    for (const flags of [LAB2, {}]) await expect(run(flags)).rejects.toThrow('are now in');
+  });
+
+  test('a longer title is not enough if a different new column has the scores too', async () => {
+    const { book, lab, run, importTable } = await startTerm('Brightspace');
+    importTable();
+    lab.title = 'RPC';
+    book.add('Lab 1 journal').cells['ada'] = '7';
+    await expect(run({ download: 'late' })).rejects.toThrow("can't be found");
+  });
+
+  test.each(['Canvas', 'Brightspace'] as const)(
+    '%s: the manual grades of a recreated column are listed',
+    async (platform) => {
+      const { book, lab, run, importTable } = await startTerm(platform);
+      if (!book.format.hasIds) importTable();
+      lab.cells['cy'] = 'EX';
+      await run();
+      book.add('Lab 1');
+      book.columns.shift();
+      const review = { code: 1, said: expect.stringMatching(/are gone: "EX" for .*cy/) };
+      expect([await run({ column: 'Lab 1' }), await run()]).toMatchObject([review, { code: 0 }]);
+    },
+  );
+
+  test('clearing the only manual grade needs no review', async () => {
+    const { lab, run } = await startTerm('Blackboard');
+    lab.cells['ada'] = 'EX';
+    await run();
+    Object.assign(lab, { cells: {}, maximum: 200 });
+    expect(await run()).toMatchObject({ code: 0, cells: ['7,,', ',,'] });
   });
 
   test('the full header confirms a column whose scores also appear elsewhere', async () => {
@@ -211,6 +217,26 @@ describe('a column keeps its identity', () => {
     expect(await run(late)).toMatchObject({ code, cells: [cells, ',,'] });
   });
 
+  test('an edit in a column that the lab leaves needs review', async () => {
+    const { run, edit } = await startTerm('Canvas');
+    edit('ada', '8');
+    expect(await run({ column: 'MapReduce' })).toMatchObject({
+      code: 1,
+      said: expect.stringMatching(/didn't move from "Lab 1.*"8" for .*ada/),
+    });
+  });
+
+  test('different edits in an added column and in the gradebook stop the run', async () => {
+    const { top, run, edit } = await startTerm('Canvas');
+    edit('ada', '6');
+    await run({ labs: ['lab1', 'lab2'] });
+    const table = fs.readFileSync(`${top}/grades.csv`, 'utf8');
+    writeFiles(top, { 'grades.csv': table.replace('6,,7', '6,,8') });
+    await expect(run()).rejects.toThrow('Clear one of them');
+    writeFiles(top, { 'grades.csv': table.replace('6,,7', ',,8') });
+    expect(await run()).toMatchObject({ code: 0, cells: ['8,,', ',,'] });
+  });
+
   test("a student who leaves with only another lab's grade is reported", async () => {
     const { top, book, run } = await startTerm('spreadsheet');
     await run({ download: 'late' });
@@ -240,14 +266,6 @@ describe('a column keeps its identity', () => {
     expect(await run()).toMatchObject({ code: 0, cells: ['8,,', ',,'] });
   });
 
-  test("two labs that alternate in Moodle's Grade column recognize their scores", async () => {
-    const { top, lab, run } = await startTerm('spreadsheet');
-    await run({ ...LAB2, column: 'Lab 1' });
-    lab.cells['ada'] = '7';
-    writeFiles(top, { 'in/ada.zip': work(8) });
-    expect(await run()).toMatchObject({ code: 0, cells: ['8,,', ',,'] });
-  });
-
   test('columns are paired correctly after any change of order and settings', () => {
     const titles = fc.uniqueArray(fc.stringMatching(/^Lab [12]( \([1-3]\)| journal| \[old\])?$/), {
       minLength: 1,
@@ -272,6 +290,24 @@ describe('a column keeps its identity', () => {
 });
 
 describe('statuses', () => {
+  test('a zero that returns after --overwrite is a new obstacle', async () => {
+    const { lab, run, importTable } = await startTerm('Canvas');
+    lab.cells['ada'] = '0';
+    const codes = [(await run()).code, (await run({ overwrite: true })).code];
+    importTable();
+    codes.push((await run()).code);
+    lab.cells['ada'] = '0';
+    expect([...codes, (await run()).code]).toEqual([1, 0, 0, 1]);
+  });
+
+  test('a cleared grade that an import restores is listed without --column too', async () => {
+    const { lab, run, importTable } = await startTerm('Canvas');
+    importTable();
+    await run();
+    delete lab.cells['ada'];
+    expect((await run(LAB2)).said).toMatch(/fill in .* "Lab 1 .*\n.*\(ada\): 7/);
+  });
+
   test.each([
     ['Needs Marking', 0, '8'],
     ['Needs Grading(7.00)', 0, '8'],
@@ -315,122 +351,6 @@ describe('statuses', () => {
   });
 });
 
-describe('the decisions file', () => {
-  test.each([
-    [',ada,why,lab1,,+1', [0, 0], '8'],
-    [',ada,why,Lab 1 (8801),,+1', [0, 0], '8'],
-    [',ada,why,lab3b1+lab3b2,,+1', [0, 0], '7'],
-    [',ada,why,MapReduce,,+1', [1, 0], '7'],
-    [',ada,why,Lab 01,,+1', [1, 1], '7'],
-    [',ada,why,lab9,,+1', [1, 1], '7'],
-    [',ada,why,lab1a,2026-03-09', [1, 1], '7'],
-    [',cy,why,lab1,,+1', [1, 0], '7'],
-    ['adda.zip,-', [1, 0], '7'],
-    ['bo,bo + cy', [0, 0], '7'],
-  ])('the row %s exits with %j', async (row, codes, score) => {
-    const { run, decide } = await startTerm('Canvas');
-    decide(row);
-    const [first, second] = [await run(), await run()];
-    expect([first.code, second.code, second.cells[0]]).toEqual([...codes, `${score},,`]);
-    expect(first.said.includes('Line 2')).toBe(first.code === 1 || row.startsWith('bo'));
-  });
-
-  test('a name that two columns have had applies to neither', async () => {
-    const { lab, second, run, decide } = await startTerm('Canvas');
-    await run({ ...LAB2, column: 'MapReduce' });
-    [lab.title, second.title] = ['MapReduce', 'RPC'];
-    decide(',ada,why,MapReduce,,+1');
-    expect(await run()).toMatchObject({ code: 1, cells: ['7,,', '9,,'] });
-  });
-
-  test('a row for the column that a lab has left needs review', async () => {
-    const { run, decide } = await startTerm('Canvas', {}, { column: 'MapReduce' });
-    decide(',ada,why,MapReduce,,+1');
-    expect(await run({ column: 'Lab 1' })).toMatchObject({ code: 1, cells: ['7,,', ',,'] });
-  });
-
-  test('a typed path is remembered before its file has rows, in any column order', async () => {
-    const { top, run, decide } = await startTerm('Canvas');
-    const codes = [(await run({ decisions: `${top}/term.csv` })).code, (await run()).code];
-    writeFiles(top, {
-      'term.csv': 'points,note,lab,students,submission\n+2,why,lab1,ada,\n',
-      'in/zed.zip': work(1),
-    });
-    expect([codes, await run()]).toMatchObject([[0, 0], { code: 0, cells: ['9,,', ',,'] }]);
-    expect(fs.readFileSync(`${top}/term.csv`, 'utf8')).toMatch(/\n,Not on the roster\.,,,zed\r\n$/);
-    decide(',ada,why,lab1,,+1');
-    const review = { code: 1, said: expect.stringContaining('Move the row') };
-    expect([await run(), await run()]).toMatchObject([review, review]);
-  });
-
-  test("a shared file's unknown column needs review only once", async () => {
-    const { top, run } = await startTerm('Canvas', {
-      'term.csv': `${HEADER}\n,ada,why,raft-tests,,+1`,
-    });
-    expect([(await run({ decisions: `${top}/term.csv` })).code, (await run()).code]).toEqual([
-      1, 0,
-    ]);
-  });
-
-  test.each([',ada,five more points', 'ada.zip,ada,+5 for the report'])(
-    'the row %s changes no grade, and needs review once',
-    async (row) => {
-      const { run, decide } = await startTerm('Canvas');
-      decide(row);
-      const first = await run();
-      expect(first.said).toContain("wasn't applied");
-      expect([first.code, (await run()).code]).toEqual([1, 0]);
-    },
-  );
-
-  test('a row that a shared file came with needs review once if it matches nothing', async () => {
-    const { top, run } = await startTerm('Canvas', { 'term.csv': `${HEADER}\nadda,-` });
-    const first = await run({ decisions: `${top}/term.csv` });
-    expect([first.code, (await run()).code]).toEqual([1, 0]);
-  });
-
-  test('a number or date under an unknown header needs review once', async () => {
-    const { top, run } = await startTerm('Canvas');
-    const codes = [];
-    for (const cell of ['Kim', '2026-03-09', '2026-03-09']) {
-      writeFiles(top, { 'grades.decisions.csv': `submission,students,until\nada,ada,${cell}` });
-      codes.push((await run()).code);
-    }
-    expect(codes).toEqual([0, 1, 0]);
-  });
-
-  test("a shared file's new row needs review once, unless a run added it", async () => {
-    const { top, run } = await startTerm('Canvas');
-    const codes = [];
-    for (const row of ['zed,cy,Not on the roster.', 'adda,-', 'adda,-']) {
-      writeFiles(top, { 'term.csv': `${HEADER}\n${row}` });
-      codes.push((await run({ decisions: `${top}/term.csv` })).code);
-    }
-    expect(codes).toEqual([0, 1, 0]);
-  });
-
-  test('a submission time that the platform contradicts needs review', async () => {
-    const { run, decide } = await startTerm('Blackboard', {
-      'bb/Lab 1_cy_attempt_2026-03-06-10-00-00_a.zip': work(4),
-    });
-    decide(',cy,by mail,lab1,,,2026-03-04 10:00');
-    expect(await run({ download: 'bb' })).toMatchObject({
-      code: 1,
-      said: expect.stringContaining('takes priority'),
-    });
-  });
-
-  test('make-up work on Canvas questions the deadline only once', async () => {
-    const { run, decide } = await startTerm('Canvas');
-    decide(',ada,incomplete,lab1,2026-05-20,,2026-05-18 10:00');
-    const late = { due: '2026-03-04', late: '50%' };
-    expect([await run(late), await run(late)]).toMatchObject([
-      { code: 1 },
-      { code: 0, cells: ['7,,', ',,'] },
-    ]);
-  });
-});
-
 describe('outdated grades', () => {
   test("what a suite shows isn't part of its tests' version", () => {
     const [base, ...others] = [
@@ -443,6 +363,11 @@ describe('outdated grades', () => {
     );
     expect(others.map(({ tests }) => tests === base?.tests)).toEqual([true, true, false]);
     expect(others.map(({ course }) => course)).not.toContain(base?.course);
+  });
+
+  test('a run that omits --base says so before it asks for a regrade', async () => {
+    const { run } = await startTerm('Canvas', {}, { base: 'solution' });
+    expect((await run({ download: 'late' })).said).toContain('omitted --base solution, which');
   });
 
   test('an attempt that a new download has overwritten is reported as such', async () => {

@@ -1,0 +1,88 @@
+/** Two assignments that use one gradebook column in turn, by mistake or on purpose. */
+import fs from 'node:fs';
+import { expect, test } from 'vitest';
+import { LAB2, startTerm } from '../../support/class/start-term.ts';
+import { makeFolder, runClass, work, writeFiles, zip } from '../../support/class/try-class.ts';
+
+test.each([LAB2, { labs: ['lab1c+lab1d'] }, { labs: ['lab1a'], only: '1a-herd' }])(
+  'a run with %j that takes over a filled column needs review',
+  async (flags) => {
+    const { run, importTable } = await startTerm('Canvas', {}, { labs: ['lab1a+lab1b'] });
+    importTable();
+    expect(await run({ ...flags, column: 'Lab 1' })).toMatchObject({
+      code: 1,
+      said: expect.stringContaining('had the grades for lab1a+lab1b'),
+    });
+  },
+);
+
+test('a column gets its scores and edits back when the mistake is corrected', async () => {
+  const { run, edit, importTable } = await startTerm('Canvas');
+  edit('cy', '6');
+  expect((await run({ ...LAB2, column: 'Lab 1' })).cells).toEqual(['9,,', ',,']);
+  importTable();
+  const corrected = await run({ ...LAB2, column: 'MapReduce' });
+  expect(corrected).toMatchObject({ code: 0, cells: ['7,,6', '9,,'] });
+});
+
+test('an edit that 1.5.0 set aside returns with its lab', async () => {
+  const { top, run, edit } = await startTerm('Canvas');
+  edit('cy', '6');
+  await run({ ...LAB2, column: 'Lab 1' });
+  const ledger = fs.readFileSync(`${top}/grades.ledger.json`, 'utf8');
+  expect(ledger).toContain('"#lab1 ');
+  writeFiles(top, { 'grades.ledger.json': ledger.replaceAll('"#lab1 ', '"lab1 ') });
+  expect((await run()).cells).toEqual(['7,,6', ',,']);
+});
+
+test('a plain Grade column can belong to a separate export for each lab', async () => {
+  const top = makeFolder({
+    'roster.csv': 'Login,Grade\nada,\n',
+    'in/ada.zip': work(7),
+    'two/ada.zip': zip({ 'labs/lab2-mapreduce/worker.ts': '9' }),
+  });
+  await runClass(top, { column: 'Grade' });
+  const second = await runClass(top, { ...LAB2, column: 'Grade' });
+  expect(second).toMatchObject({ code: 0, rows: [['ada', '9']] });
+  writeFiles(top, { 'roster.csv': 'Login,Grade\nada,7\n', 'in/ada.zip': work(8) });
+  expect(await runClass(top)).toMatchObject({ code: 0, rows: [['ada', '8']] });
+});
+
+/** Returns a Moodle worksheet whose participant numbers start at `first`. */
+const createWorksheet = (first: number, grade = ''): string =>
+  'Identifier,Full name,Email address,Status,Grade,Maximum Grade,Feedback comments\n' +
+  `Participant ${first},Ada Li,ada@example.org,Submitted for grading,${grade},100.00,\n` +
+  `Participant ${first + 1},Bo Li,bo@example.org,Submitted for grading,,100.00,\n`;
+
+test.each(['lab1c+lab1d', 'lab1'])(
+  "Moodle's next worksheet, for %s, starts afresh",
+  async (next) => {
+    const top = makeFolder({
+      'in/Ada Li_5201_assignsubmission_file/a.zip': work(7),
+      'in/Bo Li_5202_assignsubmission_file/a.zip': work(5),
+      'next/Ada Li_6201_assignsubmission_file/a.zip': work(30),
+    });
+    async function run(first: number, lab: string, download: string) {
+      writeFiles(top, { 'roster.csv': createWorksheet(first) });
+      const { code, rows } = await runClass(top, { download, labs: [lab], column: 'Grade' });
+      return [code, ...rows.map((row) => `${row[4]} ${row[6]}`.trim())];
+    }
+    await run(5201, 'lab1a+lab1b', 'in');
+    const table = fs.readFileSync(`${top}/grades.csv`, 'utf8');
+    writeFiles(top, { 'grades.csv': table.replace(',7,100.00,', ',6,100.00,Nice RPC') });
+    expect(await run(6201, next, 'next')).toEqual([0, '30', '']);
+    expect(await run(5201, 'lab1a+lab1b', 'in')).toEqual([0, '6 Nice RPC', '5']);
+  },
+);
+
+test("--overwrite in one worksheet doesn't replace the same grade in the next", async () => {
+  const top = makeFolder({
+    'roster.csv': createWorksheet(5201, '0.00'),
+    'in/Ada Li_5201_assignsubmission_file/a.zip': work(7),
+    'two/Ada Li_6201_assignsubmission_file/a.zip': zip({ 'labs/lab2-mapreduce/worker.ts': '9' }),
+  });
+  await runClass(top, { column: 'Grade', overwrite: true });
+  writeFiles(top, { 'roster.csv': createWorksheet(6201, '0.00') });
+  const { code, rows } = await runClass(top, { ...LAB2, column: 'Grade' });
+  expect([code, rows[0]?.[4]]).toEqual([1, '0.00']);
+});
