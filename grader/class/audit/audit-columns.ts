@@ -275,8 +275,17 @@ function askAboutUnknownColumns(run: ColumnInputs, table: AuditedTable): string[
   ];
 }
 
+/** Asks about an assignment whose gradebook column the ledger has stopped recording. */
+const askAboutForgottenColumn = ({ session: { ledger }, items }: ColumnInputs): string[] =>
+  items.flatMap(({ name, column }) =>
+    column !== undefined && ledger.flags?.[name] && !ledger.flags[name]['column']
+      ? `? The table no longer records the column for ${name}. Pass --column ${quote(column)} next time.`
+      : [],
+  );
+
 export const askAboutColumns = (run: ColumnInputs, table: AuditedTable): string[] => [
   ...askAboutDroppedSuite(run),
+  ...askAboutForgottenColumn(run),
   ...askAboutTakenName(run),
   ...askAboutTakenColumn(run, table),
   ...askAboutLeftEdits(run, table),
