@@ -75,11 +75,10 @@ const MAX_PROOF_CHARS = 300;
  */
 function evidenceLines({ failure }: Scenario): string[] {
   const { proof = [], story, lastEvents = [], homeReplay } = failure ?? {};
-  const steps = proof.map(({ at, node, text, place }) =>
-    escapeLine(
-      `${at} ms  ${node}  ${cutText(text, MAX_PROOF_CHARS)}${place ? ` (${toRepositoryPath(place)})` : ''}`,
-    ),
-  );
+  const steps = proof.map(({ at, node, text, place }) => {
+    const where = place ? ` (${toRepositoryPath(place)})` : '';
+    return escapeLine(`${at} ms  ${node}  ${cutText(text, MAX_PROOF_CHARS)}${where}`);
+  });
   const faults = story?.minimal ? story.faults.left.map(({ fault }) => escapeLine(fault)) : [];
   return [
     ...sectionLines('Proof:', steps),

@@ -178,7 +178,7 @@ const askAboutTakenName = (run: ColumnInputs): string[] =>
   run.session.columns.flatMap(({ key, formerKey = key }) =>
     formerKey !== key && isUsualColumn(run)
       ? `? --column ${quote(run.typedColumn ?? '')} used to select ${showColumn(formerKey)}, and ` +
-        `now selects ${showColumn(key)}. If that's a mistake, rerun the command with the full header.`
+        `now selects ${showColumn(key)}. If that's a mistake, pass the full header.`
       : [],
   );
 
@@ -279,7 +279,7 @@ function askAboutUnknownColumns(run: ColumnInputs, table: AuditedTable): string[
 const askAboutForgottenColumn = ({ session: { ledger }, items }: ColumnInputs): string[] =>
   items.flatMap(({ name, column }) =>
     column !== undefined && ledger.flags?.[name] && !ledger.flags[name]['column']
-      ? `? The table no longer records the column for ${name}. Pass --column ${quote(column)} next time.`
+      ? `? The table no longer records the column for ${name}. Pass --column ${quote(column)}.`
       : [],
   );
 

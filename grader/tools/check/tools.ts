@@ -30,6 +30,9 @@ export async function checkTypes(): Promise<Problem[]> {
   await installPackages(path.join(ROOT, 'grader/site/editor'), 'the packages of the editor');
   const pages = ['viewer/page', 'site/page', 'site/figures/page', 'site/editor'];
   const projects = ['labs', '.', ...pages.map((folder) => `grader/${folder}`)];
-  const runs = projects.map((project) => runTool('typescript', 'tsc', '-p', project));
+  // The checks already fill the cores, and the compiler's threads would repeat each other's work.
+  const runs = projects.map((project) =>
+    runTool('typescript', 'tsc', '-p', project, '--singleThreaded'),
+  );
   return (await Promise.all(runs)).flat();
 }

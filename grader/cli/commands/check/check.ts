@@ -12,6 +12,8 @@ const toWord = ({ name }: Check): string => name.replaceAll(' ', '-');
 /** `npm run check [NAME…] [-- --fix]` runs the repository checks described in CONTRIBUTING.md. */
 export function checkCommand({ words, flags }: CommandLine<'check'>): Promise<number> {
   const { fix = false } = flags;
+  // tsc, tsgolint and esbuild are written in Go, and spend a quarter of their time on its GC.
+  process.env['GOGC'] ??= '400';
   const all = [
     // Fix `originals` only if it's named explicitly. Otherwise, a plain `--fix` could save a
     // student's work as the starter code.

@@ -20,3 +20,10 @@ test('the lab1 report in the README is what its command prints', async () => {
   const current = README.replace(printed, () => report);
   expect(readRecorded('README.md', current), OUTDATED).toBe(current);
 });
+
+test('a report shows the shrunk failure, its faults, and how to replay it', async () => {
+  const server = 'labs/lab1-rpc/server.ts';
+  course.change(server, /(isInProgress\([^)]*\): boolean \{\s+)return [^;]+;/, '$1return false;');
+  const { out } = await course.skipTypeCheck().run(['grade', '1b-in-progress']);
+  expect(out.slice(out.indexOf('✗ at-most-once'), out.lastIndexOf('  ✗  0/5'))).toMatchSnapshot();
+});

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '../../../../engine/paths.ts';
 import { linkPackages } from '../../link-packages.ts';
-import { skipTypeCheck, WITHOUT_CERTIFICATES } from '../../quick-start.ts';
+import { skipTypeCheck, useOneHost, WITHOUT_CERTIFICATES } from '../../quick-start.ts';
 import { createSharedFolder } from '../../temp-folder.ts';
 import { editFile } from '../../../../tools/edit-source.ts';
 import { readSampleFile, readSampleProgram } from '../../sample-program.ts';
@@ -72,6 +72,11 @@ export class Course {
 
   skipTypeCheck(): this {
     skipTypeCheck(this.folder);
+    return this;
+  }
+
+  useOneHost(): this {
+    useOneHost(this.folder);
     return this;
   }
 
