@@ -41,7 +41,10 @@ function losesEdit(cell: AuditedCell, run: RunInputs): boolean {
   const isSetAside = Object.entries(record.suspendedEdits ?? {}).some(
     ([labAndKey, text]) => labAndKey.endsWith(` ${key}`) && text === edit,
   );
-  return !isNewerOnPlatform && !isSetAside && !isOverwritten(cell, run);
+  const isMoved = run.session.columns.some(
+    (one) => one.formerKey === key && one.key !== key && record.manualEdits[one.key] === edit,
+  );
+  return !isNewerOnPlatform && !isSetAside && !isMoved && !isOverwritten(cell, run);
 }
 
 /** Whether an import would replace a value that someone entered on the platform. */
@@ -49,7 +52,7 @@ function losesExported(cell: AuditedCell, run: RunInputs): boolean {
   const { record, key, exported = '', old, oldKey } = cell;
   if (isPlaceholder(exported) || shows(cell, exported) || isEdit(cell)) return false;
   const written = [...(old?.writtenScores[oldKey] ?? []), ...(record.writtenScores[key] ?? [])];
-  const replaceable = [...written, old?.overwritten[oldKey] ?? ''];
+  const replaceable = [...written, old?.overwritten[oldKey] ?? '', record.overwritten?.[key] ?? ''];
   return (
     !replaceable.some((one) => isSameGrade(key, exported, `${one}`)) && !isOverwritten(cell, run)
   );

@@ -1,13 +1,12 @@
-/** Checks that each assignment is still in its own column, and has its own tests. */
+/** Checks that each assignment is still in its own column. */
 import { quote } from '../submission/items.ts';
 import { listKeys, showKey } from '../tables/cells.ts';
 import { findTitle, isSameName } from '../tables/gradebook-column.ts';
 import { hasColumnId, pairColumns } from '../tables/pair-columns.ts';
 import { isPlaceholder, isSameGrade } from '../tables/statuses.ts';
-import { isTargetName, type GradeItem } from '../term/grade-items.ts';
-import { isSameWork } from '../term/move-grades.ts';
+import type { GradeItem } from '../term/grade-items.ts';
 import type { GradingSession } from '../term/open-session.ts';
-import type { AuditedCell, AuditedTable } from './read-cells.ts';
+import type { AuditedCell } from './read-cells.ts';
 
 export type ColumnInputs = {
   readonly session: GradingSession;
@@ -18,7 +17,7 @@ export type ColumnInputs = {
   readonly hasDefaultTests: boolean;
 };
 
-const showColumn = (key: string): string => quote(showKey(key));
+export const showColumn = (key: string): string => quote(showKey(key));
 
 export const describeLostColumn = (item: GradeItem, file: string): string =>
   `The grades for ${item.name} are in the column ` +
@@ -26,10 +25,11 @@ export const describeLostColumn = (item: GradeItem, file: string): string =>
   'Export that column too. If it was renamed or replaced, pass its new title with --column' +
   (item.suite ? ', along with --suites.' : '.');
 
-const listWritten = ({ old, oldKey }: AuditedCell): number[] => old?.writtenScores[oldKey] ?? [];
+export const listWritten = ({ old, oldKey }: AuditedCell): number[] =>
+  old?.writtenScores[oldKey] ?? [];
 
 /** Lists the cells of a column in which an earlier run wrote a score other than zero. */
-const listScored = (cells: readonly AuditedCell[], key: string): AuditedCell[] =>
+export const listScored = (cells: readonly AuditedCell[], key: string): AuditedCell[] =>
   cells.filter((cell) => cell.key === key && listWritten(cell).some((score) => score > 0));
 
 /** Allows for a few manual grades, but not for two assignments that many students aced. */
@@ -39,7 +39,7 @@ const MIN_AGREEMENT = 0.9;
  * Whether the column `key` has the scores that were written to `own`, or the manual grades that had
  * replaced them. By default, it looks at the export.
  */
-function holdsScores(
+export function holdsScores(
   own: readonly AuditedCell[],
   key: string,
   read = (cell: AuditedCell): string | undefined => cell.record.rosterRow[key],
@@ -91,7 +91,7 @@ export const isColumnConfirmed = ({ session, typedColumn = '' }: ColumnInputs): 
   );
 
 /** Whether `--column` has the value that selected this run's column before. */
-const isUsualColumn = ({ session, items, typedColumn = '' }: ColumnInputs): boolean =>
+export const isUsualColumn = ({ session, items, typedColumn = '' }: ColumnInputs): boolean =>
   items.some(
     ({ name, column = '' }) =>
       name === session.columns[0]?.name && column !== '' && isSameName(typedColumn, column),
@@ -126,176 +126,3 @@ export function listTakenTitles(run: ColumnInputs, cells: readonly AuditedCell[]
           'Grade it again, and pass the full header of the right column with --column.';
   });
 }
-
-/** Asks about a column that a suite filled, and that now gets the scores of the built-in tests. */
-function askAboutDroppedSuite({ session, hasDefaultTests }: ColumnInputs): string[] {
-  const { columns, before, pairs } = session;
-  return columns.flatMap(({ key, lab, target }) => {
-    const last = before.assignments.findLast(
-      (one) => one.lab === lab && (pairs.get(one.columnKey) ?? one.columnKey) === key,
-    );
-    const isSameTarget = last?.target === target || !isTargetName(last?.target ?? '');
-    return hasDefaultTests && last?.suite && isSameTarget
-      ? `? ${showColumn(key)} was last graded with a suite, but this run used the built-in ` +
-          'tests. Rerun the command with --suites or --no-suites.'
-      : [];
-  });
-}
-
-/**
- * Asks about a column whose scores have all turned up in a new column. Without IDs, that's the only
- * sign that the column was renamed and a different one took its title.
- */
-function askAboutTakenTitle({ session }: ColumnInputs, { keys, cells }: AuditedTable): string[] {
-  const known = new Set(session.pairs.values());
-  const newKeys = keys.filter(
-    (key) =>
-      !known.has(key) &&
-      session.layout.roster.includes(key) &&
-      !session.before.columnKeys.includes(key),
-  );
-  const filled = new Set([...session.columns, ...session.otherColumns].map(({ key }) => key));
-  return [...filled].flatMap((key) => {
-    const own = listScored(cells, key);
-    const countScores = (other: string): number =>
-      own.filter((cell) =>
-        listWritten(cell).some((score) =>
-          isSameGrade(other, cell.record.rosterRow[other], `${score}`),
-        ),
-      ).length;
-    if (countScores(key) > 0) return [];
-    const heir = newKeys.find((other) => countScores(other) > own.length / 2);
-    return heir === undefined
-      ? []
-      : `? The export has this table's scores for ${showColumn(key)} in the new column ` +
-          `${showColumn(heir)}. If the assignment was renamed, don't import the table. Grade the ` +
-          'assignment again, with its new title in --column.';
-  });
-}
-
-/** Asks about a `--column` that hasn't changed, but now selects a different column. */
-const askAboutTakenName = (run: ColumnInputs): string[] =>
-  run.session.columns.flatMap(({ key, formerKey = key }) =>
-    formerKey !== key && isUsualColumn(run)
-      ? `? --column ${quote(run.typedColumn ?? '')} used to select ${showColumn(formerKey)}, and ` +
-        `now selects ${showColumn(key)}. If that's a mistake, pass the full header.`
-      : [],
-  );
-
-/** Matches the grade column of an export that covers only one assignment. */
-const GENERIC_TITLE = /^(grade|mark|score|points|points_awarded)$/i;
-
-/** Asks about a gradebook column whose grades give way to those of different work, or a trial. */
-function askAboutTakenColumn({ session, items }: ColumnInputs, { cells }: AuditedTable): string[] {
-  const { columns, pairs, column, list, isNewWorksheet } = session;
-  if (column === undefined || isNewWorksheet) return [];
-  return columns.flatMap((own) => {
-    const isGeneric =
-      GENERIC_TITLE.test(showKey(own.key)) && list.roster?.columns.Moodle === undefined;
-    if (isGeneric && !holdsScores(listScored(cells, own.key), own.key)) return [];
-    const last = items.find(
-      ({ columnKey, target }) =>
-        (pairs.get(columnKey) ?? columnKey) === own.key && isTargetName(target),
-    );
-    return !last || (isSameWork(last, own) && isTargetName(own.target))
-      ? []
-      : `? ${showColumn(own.key)} had the grades for ${last.target}, and now has those for ` +
-          `${own.target}. If that's a mistake, don't import the table. Grade ${last.target} again.`;
-  });
-}
-
-const listGrades = (cells: readonly AuditedCell[]): string =>
-  cells.map(({ record, previous = '' }) => `${quote(previous)} for ${record.label}`).join(', ');
-
-/** Asks about the edits in a column that an assignment has left, since they may be meant for it. */
-const askAboutLeftEdits = ({ session }: ColumnInputs, { cells }: AuditedTable): string[] =>
-  session.columns.flatMap(({ name, key, formerKey = key }) => {
-    const left = cells.filter(
-      (cell) =>
-        cell.key === formerKey &&
-        cell.old?.manualEdits[cell.oldKey] !== undefined &&
-        cell.record.manualEdits[key] === undefined,
-    );
-    return session.column === undefined || formerKey === key || left.length === 0
-      ? []
-      : `? These edits didn't move from ${showColumn(formerKey)}: ${listGrades(left)}. ` +
-          `If they belong to ${name}, move them to ${showColumn(key)}.`;
-  });
-
-/** Asks about the manual grades of a column that seems to have been deleted and recreated. */
-const askAboutEmptiedColumn = ({ session }: ColumnInputs, { cells }: AuditedTable): string[] =>
-  [...new Set([...session.columns, ...session.otherColumns].map(({ key }) => key))].flatMap(
-    (key) => {
-      const own = cells.filter((cell) => cell.key === key && cell.exported !== undefined);
-      const filled = own.filter(({ old, oldKey }) => !isPlaceholder(old?.rosterRow[oldKey] ?? ''));
-      const lost = filled.filter(
-        (cell) =>
-          isSameGrade(key, cell.previous, cell.old?.rosterRow[cell.oldKey]) &&
-          ![cell.text, ...listWritten(cell)].some((one) =>
-            isSameGrade(key, cell.previous, `${one}`),
-          ),
-      );
-      // Clearing only the manual grades is the usual way to get the computed scores.
-      const isRecreated =
-        own.every(({ exported = '' }) => isPlaceholder(exported)) &&
-        (lost.length < filled.length ||
-          lost.some(({ oldKey }) => !pairColumns([], [oldKey], session.list.roster).has(oldKey)));
-      return isRecreated && lost.length > 0
-        ? `? ${showColumn(key)} is now empty in the gradebook, so these manual grades are gone: ` +
-            `${listGrades(lost)}. To keep one, enter it in the table.`
-        : [];
-    },
-  );
-
-/** Lists the previous table's columns that had grades or edits, and that this table leaves out. */
-function listHiddenKeys({ session }: ColumnInputs, { keys }: AuditedTable): string[] {
-  const { before, pairs, columns } = session;
-  const used = [...before.rows.values()].flatMap(({ grades, manualEdits }) => [
-    ...grades.map(({ columnKey }) => columnKey),
-    ...Object.keys(manualEdits),
-  ]);
-  return [...new Set(used)].filter(
-    (key) =>
-      before.columnKeys.includes(key) &&
-      !keys.includes(pairs.get(key) ?? key) &&
-      !columns.some(({ formerKey }) => formerKey === key),
-  );
-}
-
-/** Without a ledger, a column that has left the export may be the one with the earlier grades. */
-function askAboutUnknownColumns(run: ColumnInputs, table: AuditedTable): string[] {
-  const { before, columns } = run.session;
-  const isNew = columns.some(({ key }) => !before.columnKeys.includes(key));
-  const hidden = run.items.length === 0 && isNew ? listHiddenKeys(run, table) : [];
-  if (hidden.length === 0) return [];
-  return [
-    `? This table has no ledger, and the export lacks its ${hidden.map(showColumn).join(', ')}. ` +
-      'If the assignment was renamed, regrade every download, and copy any manual grades from ' +
-      'the backup.',
-  ];
-}
-
-/** Asks about an assignment whose gradebook column the ledger has stopped recording. */
-const askAboutForgottenColumn = ({ session: { ledger }, items }: ColumnInputs): string[] =>
-  items.flatMap(({ name, column }) =>
-    column !== undefined && ledger.flags?.[name] && !ledger.flags[name]['column']
-      ? `? The table no longer records the column for ${name}. Pass --column ${quote(column)}.`
-      : [],
-  );
-
-export const askAboutColumns = (run: ColumnInputs, table: AuditedTable): string[] => [
-  ...askAboutDroppedSuite(run),
-  ...askAboutForgottenColumn(run),
-  ...askAboutTakenName(run),
-  ...askAboutTakenColumn(run, table),
-  ...askAboutLeftEdits(run, table),
-  ...askAboutEmptiedColumn(run, table),
-  ...askAboutTakenTitle(run, table),
-  ...listTakenTitles(run, table.cells).map((line) => `? ${line}`),
-  ...askAboutUnknownColumns(run, table),
-];
-
-export const describeHiddenColumns = (run: ColumnInputs, table: AuditedTable): string[] =>
-  listHiddenKeys(run, table).map(
-    (key) => `The export has no column ${showColumn(key)}, so the table no longer shows it.`,
-  );

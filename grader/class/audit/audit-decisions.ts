@@ -95,12 +95,19 @@ function checkUnapplied(
       ({ lab, target }) =>
         row.lab.startsWith(lab) && isTargetName(target) && isOverlapping(row.lab, target),
     );
-    return isOurs ? flag("overlaps this run's parts, but isn't one of the table's columns") : [];
+    // An extension for an earlier checkpoint in this column has probably done its job.
+    const isSpent = !row.points && ours.has(row.lab);
+    const reason = "overlaps this run's parts, but isn't one of the table's columns";
+    return isOurs ? flag(reason, isSpent || undefined) : [];
   }
   return matches.length > 0 && !matches.includes(column ?? -1)
     ? flag('is a gradebook column that no lab has filled yet', true)
     : flag("isn't a lab or a column of this table");
 }
+
+/** Lists a student's submission times in the labs that a row applies to. */
+const listTimes = (row: Override, student: Student | undefined, grades: readonly StudentGrade[]) =>
+  grades.flatMap(({ column }) => (appliesTo(row, column) && student?.times.get(column.lab)) || []);
 
 /** Explains why a row had no effect on a student's grades, if it had none. */
 function explainNoEffect(
@@ -108,15 +115,18 @@ function explainNoEffect(
   student: Student | undefined,
   grades: readonly StudentGrade[],
   label: string,
+  wasExtended: boolean,
 ): string | undefined {
   const { attempts = [] } = student ?? {};
-  const times = [...(student?.times.values() ?? [])];
+  const times = listTimes(row, student, grades);
   const adjusted = grades.find(({ adjustments }) => adjustments.includes(row));
   if (row.points && !adjusted) return `${label} has no score to adjust.`;
   if (adjusted?.manualGrade !== undefined)
     return `the manual grade ${quote(adjusted.manualGrade)} for ${label} takes priority.`;
-  if (times.some(({ due, isLate }) => isLate && due && row.due && isBefore(row.due, due)))
-    return `its date is before the deadline that ${label} missed.`;
+  const isEarly = times.some(
+    ({ due, isLate }) => isLate && due && row.due && isBefore(row.due, due),
+  );
+  if (isEarly && !wasExtended) return `its date is before the deadline that ${label} missed.`;
   if (!row.handedIn) return undefined;
   if (attempts.length > 0 && attempts.every((one) => findPlatformTime(one)))
     return `the platform's timestamp for ${label} takes priority over "handed in".`;
@@ -125,15 +135,22 @@ function explainNoEffect(
     : undefined;
 }
 
-/** Finds the rows that matched a column and a student, but still had no effect. */
-function checkApplied({ session, grades }: DecisionInputs): ReviewItem[] {
+/**
+ * Finds the rows that matched a column and a student, but still had no effect. Adds the extensions
+ * that have one to `seen`.
+ */
+function checkApplied({ session, grades }: DecisionInputs, seen: Set<string>): ReviewItem[] {
   const students = new Map(session.list.students.map((one) => [one.studentKey, one]));
   return [...session.overrides].flatMap(([studentKey, rows]) => {
     const student = students.get(studentKey);
     const own = (student && grades.get(student)) ?? [];
     const label = session.records.get(studentKey)?.label ?? 'the student';
     return rows.flatMap((row) => {
-      const problem = explainNoEffect(row, student, own, label);
+      // Once an extension has applied, a later deadline can overtake it.
+      const extension = hashRow(row, 'extended');
+      const dues = listTimes(row, student, own).flatMap(({ due }) => due ?? []);
+      if (dues.some((due) => row.due && !isBefore(row.due, due))) seen.add(extension);
+      const problem = explainNoEffect(row, student, own, label, seen.has(extension));
       return problem === undefined ? [] : { row, problem, mayBeRight: true };
     });
   });
@@ -205,15 +222,16 @@ export function auditDecisions(run: DecisionInputs): string[] {
     items.map((item) => ({ ...item, hash: hashRow(item.row, ...context) }));
   const open = [
     ...addHashes(
-      [...unapplied.flatMap((row) => checkUnapplied(row, run, ours)), ...checkApplied(run)],
+      unapplied.flatMap((row) => checkUnapplied(row, run, ours)),
       ...names,
     ),
+    ...checkApplied(run, seen).flatMap((item) => addHashes([item], item.row.note, ...names)),
     ...checkNotes(run).flatMap((item) => addHashes([item], item.row.note)),
     ...addHashes([...checkAssignments(run), ...checkUnread(run, seen)]),
   ].filter(({ hash, mayBeRight }) => !mayBeRight || !seen.has(hash));
   for (const row of decisions.lines) seen.add(hashRow(row));
   // A manual grade may later replace an adjusted score on purpose.
-  for (const row of applied) if (row.points) seen.add(hashRow(row, ...names));
+  for (const row of applied) if (row.points) seen.add(hashRow(row, row.note, ...names));
   for (const { hash, mayBeRight } of open) if (mayBeRight) seen.add(hash);
   const ignored = decisions.ignoredColumns.filter((name) => !seen.has(digestOf(name)));
   for (const name of ignored) seen.add(digestOf(name));

@@ -63,6 +63,7 @@ function renameInRecord(record: StudentRecord, rename: (key: string) => string):
   const renameSuspended = (labAndKey: string): string => labAndKey.replace(/(?<= ).*/s, rename);
   record.suspendedEdits &&= move(record.suspendedEdits, renameSuspended);
   record.suspendedScores &&= move(record.suspendedScores, renameSuspended);
+  record.suspendedCells &&= move(record.suspendedCells, renameSuspended);
   for (const grade of record.grades) grade.columnKey = rename(grade.columnKey);
 }
 

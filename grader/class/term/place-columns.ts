@@ -8,7 +8,7 @@ import type { TableColumn } from './find-overrides.ts';
 import { addColumnNames, followColumns, listFilledKeys, locateColumns } from './follow-columns.ts';
 import type { GradeItem } from './grade-items.ts';
 import type { Ledger } from './ledger.ts';
-import { moveGrades, type Gradebook } from './move-grades.ts';
+import { leaveColumn, moveGrades, type Gradebook } from './move-grades.ts';
 
 type Setup = {
   readonly ledger: Ledger;
@@ -87,12 +87,15 @@ function restoreGrades(book: Gradebook, others: readonly TableColumn[]): void {
 }
 
 /** Returns a column that this run has left to the item that it had been taken from. */
-function returnColumn(book: Gradebook, { formerKey }: TableColumn, others: readonly TableColumn[]) {
+function returnColumn(book: Gradebook, column: TableColumn, others: readonly TableColumn[]) {
+  const { formerKey } = column;
   const former = others.find(({ key }) => key === formerKey);
   const isVacant = book.students.every(({ grades }) =>
     grades.every(({ columnKey }) => columnKey !== formerKey),
   );
-  if (former && isVacant) moveGrades(book, [former]);
+  if (!former || !isVacant || formerKey === column.key) return;
+  for (const record of book.students) leaveColumn(record, former.key, column.key);
+  moveGrades(book, [former]);
 }
 
 /** All of Moodle's worksheets have the same columns, but each one renumbers the participants. */

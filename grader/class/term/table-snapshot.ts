@@ -1,12 +1,12 @@
 /** A copy of what the table held before a run, which the audit compares the result with. */
 import type { Cells } from '../tables/cells.ts';
-import type { Ledger, SavedAssignment, StudentRecord } from './ledger.ts';
+import type { Ledger, SavedAssignment, SavedGrade, StudentRecord } from './ledger.ts';
 
 export type RowSnapshot = Pick<StudentRecord, 'rosterRow' | 'manualEdits' | 'writtenScores'> & {
   /** The student's row in the previous table, with any edits. Undefined if it had no such row. */
   readonly cells: Cells | undefined;
   readonly overwritten: Cells;
-  readonly grades: readonly Pick<StudentRecord['grades'][number], 'lab' | 'columnKey'>[];
+  readonly grades: readonly Pick<SavedGrade, 'gradeItem' | 'lab' | 'columnKey'>[];
 };
 
 export type TableSnapshot = {
@@ -25,7 +25,7 @@ export function takeSnapshot(ledger: Ledger, hasTable: boolean): TableSnapshot {
     manualEdits: { ...record.manualEdits },
     writtenScores: structuredClone(record.writtenScores),
     overwritten: { ...record.overwritten },
-    grades: record.grades.map(({ lab, columnKey }) => ({ lab, columnKey })),
+    grades: record.grades.map(({ gradeItem, lab, columnKey }) => ({ gradeItem, lab, columnKey })),
   });
   return {
     columnKeys: [...ledger.columnKeys],

@@ -1,4 +1,5 @@
 /** Audits a table before and after grading, and words what it finds. */
+import { askAboutColumns, describeHiddenColumns } from '../../../class/audit/ask-about-columns.ts';
 import {
   listChanges,
   listDropped,
@@ -8,8 +9,6 @@ import {
   type CellChange,
 } from '../../../class/audit/audit-cells.ts';
 import {
-  askAboutColumns,
-  describeHiddenColumns,
   isColumnConfirmed,
   listStrayMoves,
   listTakenTitles,

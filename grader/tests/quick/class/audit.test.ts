@@ -1,11 +1,8 @@
 /** Plants faults between the inputs and the table, to see that the audit finds each one. */
 import fs from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import {
-  askAboutColumns,
-  listStrayMoves,
-  type ColumnInputs,
-} from '../../../class/audit/audit-columns.ts';
+import { askAboutColumns } from '../../../class/audit/ask-about-columns.ts';
+import { listStrayMoves, type ColumnInputs } from '../../../class/audit/audit-columns.ts';
 import { TableWriter } from '../../../class/term/table-writer.ts';
 import { makeFolder, runClass, work, writeFiles, zip } from '../../support/class/try-class.ts';
 

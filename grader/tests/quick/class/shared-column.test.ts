@@ -25,6 +25,21 @@ test('a column gets its scores and edits back when the mistake is corrected', as
   expect(corrected).toMatchObject({ code: 0, cells: ['7,,6', '9,,'] });
 });
 
+test('a lab that leaves a borrowed column takes its own edits along', async () => {
+  const { run, edit } = await startTerm('Canvas');
+  edit('cy', '6');
+  await run({ ...LAB2, column: 'Lab 1' });
+  edit('cy', '33');
+  expect((await run({ ...LAB2, column: 'MapReduce' })).cells).toEqual(['7,,6', '9,,33']);
+});
+
+test('the parts that shared a column return to it together', async () => {
+  const { run } = await startTerm('Canvas', {}, { labs: ['lab1a'] });
+  await run({ download: 'late', column: 'Lab 1' });
+  await run({ ...LAB2, column: 'Lab 1' });
+  expect((await run({ ...LAB2, column: 'MapReduce' })).cells).toEqual(['7,5,', '9,,']);
+});
+
 test('an edit that 1.5.0 set aside returns with its lab', async () => {
   const { top, run, edit } = await startTerm('Canvas');
   edit('cy', '6');
@@ -70,19 +85,40 @@ test.each(['lab1c+lab1d', 'lab1'])(
     await run(5201, 'lab1a+lab1b', 'in');
     const table = fs.readFileSync(`${top}/grades.csv`, 'utf8');
     writeFiles(top, { 'grades.csv': table.replace(',7,100.00,', ',6,100.00,Nice RPC') });
-    expect(await run(6201, next, 'next')).toEqual([0, '30', '']);
+    for (let i = 0; i < 2; i++) expect(await run(6201, next, 'next')).toEqual([0, '30', '']);
     expect(await run(5201, 'lab1a+lab1b', 'in')).toEqual([0, '6 Nice RPC', '5']);
   },
 );
 
-test("--overwrite in one worksheet doesn't replace the same grade in the next", async () => {
+/** Returns a function that grades a worksheet, and gives the exit code and Ada's grade. */
+function startWorksheets() {
   const top = makeFolder({
-    'roster.csv': createWorksheet(5201, '0.00'),
     'in/Ada Li_5201_assignsubmission_file/a.zip': work(7),
     'two/Ada Li_6201_assignsubmission_file/a.zip': zip({ 'labs/lab2-mapreduce/worker.ts': '9' }),
+    'again/Ada Li_6201_assignsubmission_file/a.zip': work(8),
   });
-  await runClass(top, { column: 'Grade', overwrite: true });
-  writeFiles(top, { 'roster.csv': createWorksheet(6201, '0.00') });
-  const { code, rows } = await runClass(top, { ...LAB2, column: 'Grade' });
-  expect([code, rows[0]?.[4]]).toEqual([1, '0.00']);
+  return async (first: number, grade: string, flags = {}) => {
+    writeFiles(top, { 'roster.csv': createWorksheet(first, grade) });
+    const { code, rows } = await runClass(top, { column: 'Grade', ...flags });
+    return `${code} ${rows[0]?.[4]}`;
+  };
+}
+
+test('--overwrite applies to its own worksheet only, and lasts', async () => {
+  const run = startWorksheets();
+  const results = [await run(5201, '0.00', { overwrite: true }), await run(6201, '0.00', LAB2)];
+  expect([...results, await run(5201, '0.00')]).toEqual(['0 7', '1 0.00', '0 7']);
+});
+
+test("a new worksheet and its trial aren't compared with the last one", async () => {
+  const run = startWorksheets();
+  await run(5201, '');
+  await run(5201, '0.00');
+  const trial = await run(6201, '', { ...LAB2, only: '2a-first-job' });
+  expect([trial, await run(6201, '', LAB2)]).toEqual(['0 9', '0 9']);
+});
+
+test('the same lab in a new worksheet needs review', async () => {
+  const run = startWorksheets();
+  expect([await run(5201, ''), await run(6201, '', { download: 'again' })]).toEqual(['0 7', '1 8']);
 });

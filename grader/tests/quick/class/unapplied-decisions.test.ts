@@ -36,7 +36,7 @@ test('an adjustment that a manual grade hides needs review, unless it came first
   await run();
   edit('ada', '6');
   const codes = [(await run()).code];
-  decide(',ada,why,lab1,,to 10');
+  decide(',ada,why,lab1,,+1', ',ada,another reason,lab1,,+1');
   expect([...codes, (await run()).code, (await run()).code]).toEqual([0, 1, 0]);
 });
 
@@ -47,6 +47,16 @@ test('an extension that ends before the deadline needs review', async () => {
   decide(',cy,ill,lab1,2026-02-09');
   const { code, said } = await run({ download: 'bb', due: '2026-03-04', late: '50%' });
   expect([code, said]).toEqual([1, expect.stringContaining('before the deadline')]);
+});
+
+test('an extension that a later deadline overtakes needs no review', async () => {
+  const { run, decide } = await startTerm('Blackboard', {
+    'bb/Lab 1_cy_attempt_2026-03-13-10-00-00_a.zip': work(4),
+  });
+  decide(',cy,ill,lab1,2026-03-09');
+  await run({ download: 'bb', due: '2026-03-04', late: '0' });
+  const { said } = await run({ download: 'bb', due: '2026-03-11', late: '0' });
+  expect(said).not.toContain("wasn't applied");
 });
 
 test('a submission time that fits several attempts needs review', async () => {
