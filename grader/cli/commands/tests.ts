@@ -46,7 +46,8 @@ const runCommand = (...args: string[]): Promise<number> =>
 
 /** @param labs if there are any, tests that cover every lab cover only these */
 const runTests = (args: readonly string[], labs: readonly Lab[]): Promise<number> =>
-  runNodeScript(VITEST, ['run', ...args], {
+  // A file that loops over the labs may have no test for these.
+  runNodeScript(VITEST, ['run', ...args, ...(labs.length > 0 ? ['--passWithNoTests'] : [])], {
     [TESTED_LABS_VARIABLE]: labs.map(({ id }) => id).join(' '),
   });
 

@@ -1,4 +1,4 @@
-/** The checks that run a standard tool, exactly as `npx TOOL` would. */
+/** The checks that run a standard tool, with the same results as `npx TOOL`. */
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { installPackages } from '../../engine/install/install-packages.mjs';

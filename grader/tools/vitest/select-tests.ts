@@ -7,14 +7,16 @@ import type { FileTree } from '../check/tree.ts';
 export const TESTED_LABS_VARIABLE = 'TESTED_LABS';
 
 /**
- * Slow tests of the engine and the commands that mention more labs than they depend on, each with
+ * Tests of the engine and the commands that mention more labs than they depend on, each with
  * the labs that select it. Of any other lab, they may use the IDs and the sample program, but not
  * the wording or the points. A key is the start of a path in grader/tests/.
  */
 export const NARROWED_TESTS: Readonly<Record<string, readonly string[]>> = {
+  'commands/class/assignments': [],
   'commands/class/command': [],
   'commands/class/no-solutions': [],
   'commands/class/queue': [],
+  'commands/class/random-terms': [],
   'commands/class/similar-names': [],
   'commands/cli/bad-input/terminal': [],
   'commands/cli/elective': ['lab6'],
@@ -38,6 +40,14 @@ export const NARROWED_TESTS: Readonly<Record<string, readonly string[]>> = {
   'commands/tools/': [],
   'programs/engine/cheats/controls': [],
   'programs/engine/isolation/': [],
+  'programs/labs/correct/lower-programs': ['lab3', 'lab4', 'lab5'],
+  'quick/class/audit': [],
+  'quick/class/changing-gradebook': [],
+  'quick/class/play-term': [],
+  'quick/class/shared-column': [],
+  'quick/class/table-lock': [],
+  'quick/class/unapplied-decisions': [],
+  'quick/class/whose-work': [],
 };
 
 const SLOW_TEST = /^grader\/tests\/(programs|commands)\//;
@@ -59,26 +69,26 @@ export function readWithHelpers(tree: FileTree, test: string): string {
   return [...texts.values()].join('\n');
 }
 
-/** Whether a change to the lab can break the slow test in `file`. */
+/** Whether a change to the lab can break the test in `file`. */
 function dependsOnLab(tree: FileTree, file: string, lab: Lab): boolean {
+  for (const [start, ids] of Object.entries(NARROWED_TESTS))
+    if (file.startsWith(`grader/tests/${start}`)) return ids.includes(lab.id);
+  // The other quick tests cost too little to be worth choosing among.
+  if (!SLOW_TEST.test(file)) return true;
   const named = LABS.filter(({ id }) => file.includes(id));
   if (named.length > 0) {
     // A later lab runs on this lab's solution and rules. Its digests show whether that matters.
     const isBuiltOnLab = named.some(({ lower }) => lower.includes(lab));
     return named.includes(lab) || (isBuiltOnLab && file.includes('/digests/'));
   }
-  for (const [start, ids] of Object.entries(NARROWED_TESTS))
-    if (file.startsWith(`grader/tests/${start}`)) return ids.includes(lab.id);
   const text = readWithHelpers(tree, file);
   const labOrScenario = new RegExp(`${lab.id}|\\b${lab.id.replace('lab', '')}[a-e]-[a-z]`);
   return labOrScenario.test(text) || LOOPS_OVER_LABS.test(text);
 }
 
-/** Lists the quick tests, and the slow ones that a change to one of `labs` can break. */
+/** Lists the tests that a change to one of `labs` can break. */
 export const selectLabTests = (tree: FileTree, labs: readonly Lab[]): string[] =>
-  listTestFiles(tree).filter(
-    (file) => !SLOW_TEST.test(file) || labs.some((lab) => dependsOnLab(tree, file, lab)),
-  );
+  listTestFiles(tree).filter((file) => labs.some((lab) => dependsOnLab(tree, file, lab)));
 
 /** Lists those of `files` that `--update` can rewrite a snapshot for. */
 export const selectSnapshotTests = (tree: FileTree, files = listTestFiles(tree)): string[] =>

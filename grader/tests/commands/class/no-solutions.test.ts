@@ -5,7 +5,7 @@ import { ROOT } from '../../../engine/paths.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
 /** Some instructors delete the solutions, so these tests use a copy of the course without them. */
-const course = new Course();
+const course = new Course().useOneHost();
 beforeAll(() => {
   fs.rmSync(course.path('solutions'), { recursive: true });
   const labs = course.path('submissions/ada/labs');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
-const course = new Course().shorten().shortenTimeout().skipTypeCheck();
+const course = new Course().shorten().shortenTimeout().skipTypeCheck().useOneHost();
 const SAVED = '.grades/failures/1a-first-call.json';
 
 const writeClient = (body: string): void =>

@@ -3,7 +3,7 @@ import { findOpener } from '../../../cli/terminal/open-in-browser.ts';
 import { readRunPage } from '../../../viewer/file/run-page-file.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
-const course = new Course();
+const course = new Course().useOneHost();
 // Without CI set, each page would open in a browser.
 beforeAll(() => void vi.stubEnv('CI', 'true'));
 afterAll(() => void vi.unstubAllEnvs());

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Course } from '../../../support/cli/bad-input/course.ts';
 
 const LAB = 'labs/lab1-rpc';
-const course = new Course().shorten();
+const course = new Course().shorten().useOneHost();
 
 test('grading and type errors work with CRLF files and an accented path', async () => {
   for (const file of fs.readdirSync(course.path(LAB)).filter((name) => name.endsWith('.ts')))

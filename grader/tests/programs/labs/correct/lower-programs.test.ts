@@ -6,8 +6,9 @@ import {
   listCorrectPrograms,
   variants,
 } from '../../../../engine/programs/implementations.ts';
+import { LABS } from '../../../../labs/index.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
-import { TESTED_LABS } from '../../../support/tested-labs.ts';
+import { isTested } from '../../../support/tested-labs.ts';
 import { describeFailure } from '../describe-failure.ts';
 
 /**
@@ -31,15 +32,16 @@ const listPairs = (lab) =>
       lab.lower.flatMap((lower) =>
         [...listAlternates(lower), ...variants(lower)].map((base) => ({
           title: `${name} on ${lower.id} ${base.name}`,
+          isTested: isTested(lab.id, lower.id),
           entry,
           base: base.entry,
           always: ALWAYS[base.name.replace(/.*\//, '')] ?? [],
         })),
       ),
     )
-    .map((pair, i) => [pair.title, pair, i]);
+    .flatMap((pair, i) => (pair.isTested ? [[pair.title, pair, i]] : []));
 
-describe.each(TESTED_LABS.filter(({ lower }) => lower.length > 0))('$id', (lab) => {
+describe.each(LABS.filter((lab) => listPairs(lab).length > 0))('$id', (lab) => {
   let pool;
   beforeAll(async () => void (pool = await openKeepingHost(lab)));
   afterAll(() => pool.workers.end());
