@@ -52,7 +52,7 @@ const VERDICTS: Readonly<Record<Scenario['verdict'], string>> = {
 
 /** Makes a path relative to the student's repository, wherever that is checked out. */
 export const toRepositoryPath = (place: string): string =>
-  place.replace(/^.*?(?=labs\/lab\d-)/, '');
+  place.replace(/^.*?(?<!grader\/)(?=labs\/lab\d-)/, '');
 
 function describeFailure({ verdict, failure, unclaimed }: Scenario): string {
   if (unclaimed) return `Not claimed. To try this step, ${formatClaimAdvice(unclaimed)}.`;
