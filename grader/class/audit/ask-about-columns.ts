@@ -78,18 +78,18 @@ const GENERIC_TITLE = /^(grade|mark|score|points|points_awarded)$/i;
 function askAboutTakenColumn({ session, items }: ColumnInputs, { cells }: AuditedTable): string[] {
   const { columns, pairs, column, list, isNewWorksheet } = session;
   if (column === undefined || isNewWorksheet) return [];
-  const oldGrades = [...session.before.rows.values()].flatMap(({ grades }) => grades);
   return columns.flatMap((own) => {
     const isGeneric =
       GENERIC_TITLE.test(showKey(own.key)) && list.roster?.columns.Moodle === undefined;
     if (isGeneric && !holdsScores(listScored(cells, own.key), own.key)) return [];
     const last = items.find(
-      ({ name, columnKey, target }) =>
-        (pairs.get(columnKey) ?? columnKey) === own.key &&
-        isTargetName(target) &&
-        !oldGrades.some((one) => one.gradeItem === name && one.columnKey === ''),
+      (item) =>
+        (pairs.get(item.columnKey) ?? item.columnKey) === own.key &&
+        isTargetName(item.target) &&
+        !session.before.hiddenItems.has(item.name) &&
+        !(isSameWork(item, own) && isTargetName(own.target)),
     );
-    return !last || (isSameWork(last, own) && isTargetName(own.target))
+    return !last
       ? []
       : `? ${showColumn(own.key)} had the grades for ${last.target}, and now has those for ` +
           `${own.target}. If that's a mistake, don't import the table. Grade ${last.target} again.`;

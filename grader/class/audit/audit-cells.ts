@@ -63,7 +63,10 @@ function losesScore(cell: AuditedCell, { session }: RunInputs): boolean {
   const { old, oldKey, previous = '', score } = cell;
   const lab = old?.grades.find(({ columnKey }) => columnKey === oldKey)?.lab;
   if (lab === undefined || isPlaceholder(previous) || !isPlaceholder(cell.text)) return false;
-  const isRegraded = isGradedNow(cell, session) || session.columns.some((one) => one.lab === lab);
+  const isRegraded =
+    session.isNewWorksheet ||
+    isGradedNow(cell, session) ||
+    session.columns.some((one) => one.lab === lab);
   return (
     score === undefined &&
     !isRegraded &&

@@ -12,6 +12,7 @@ import { appliesTo } from '../term/find-overrides.ts';
 import { isOverlapping, isTargetName, type GradeItem } from '../term/grade-items.ts';
 import { findPlatformTime, isBefore } from '../term/lateness.ts';
 import { digestOf } from '../term/ledger.ts';
+import { listHiddenItems } from '../term/move-grades.ts';
 import { relativeToTable, type GradingSession } from '../term/open-session.ts';
 import { listTitles } from '../term/place-columns.ts';
 
@@ -52,11 +53,11 @@ const isCourseTarget = (name: string): boolean =>
 /** Lists this run's items, and those that they have replaced in the same column. */
 function listOwnItems({ session, items }: DecisionInputs): Set<string> {
   const { columns, ledger, pairs } = session;
-  const grades = ledger.students.flatMap((record) => record.grades);
+  const hidden = listHiddenItems(ledger);
   const isReplaced = (item: GradeItem): boolean =>
     columns.some(
       ({ key, lab }) => lab === item.lab && key === (pairs.get(item.columnKey) ?? item.columnKey),
-    ) && !grades.some(({ gradeItem, columnKey }) => gradeItem === item.name && columnKey === '');
+    ) && !hidden.has(item.name);
   return new Set([...columns, ...items.filter(isReplaced)].map(({ name }) => name));
 }
 

@@ -8,7 +8,13 @@ import type { TableColumn } from './find-overrides.ts';
 import { addColumnNames, followColumns, listFilledKeys, locateColumns } from './follow-columns.ts';
 import type { GradeItem } from './grade-items.ts';
 import type { Ledger } from './ledger.ts';
-import { leaveColumn, moveGrades, type Gradebook } from './move-grades.ts';
+import {
+  moveGrades,
+  restoreGrades,
+  returnColumn,
+  vacateColumn,
+  type Gradebook,
+} from './move-grades.ts';
 
 type Setup = {
   readonly ledger: Ledger;
@@ -77,27 +83,6 @@ function listOtherColumns(setup: Setup, pairs: ColumnPairs): TableColumn[] {
   });
 }
 
-/** Returns the grades that a run without `--column` showed in added columns to the gradebook. */
-function restoreGrades(book: Gradebook, others: readonly TableColumn[]): void {
-  const grades = book.students.flatMap((record) => record.grades);
-  const isAway = ({ name, key }: TableColumn): boolean =>
-    book.layout.roster.includes(key) &&
-    grades.some(({ gradeItem, columnKey }) => gradeItem === name && ![key, ''].includes(columnKey));
-  moveGrades(book, others.filter(isAway));
-}
-
-/** Returns a column that this run has left to the item that it had been taken from. */
-function returnColumn(book: Gradebook, column: TableColumn, others: readonly TableColumn[]) {
-  const { formerKey } = column;
-  const former = others.find(({ key }) => key === formerKey);
-  const isVacant = book.students.every(({ grades }) =>
-    grades.every(({ columnKey }) => columnKey !== formerKey),
-  );
-  if (!former || !isVacant || formerKey === column.key) return;
-  for (const record of book.students) leaveColumn(record, former.key, column.key);
-  moveGrades(book, [former]);
-}
-
 /** All of Moodle's worksheets have the same columns, but each one renumbers the participants. */
 function hasNewParticipants({ ledger, layout, roster }: Setup): boolean {
   const index = roster?.columns.Moodle;
@@ -118,6 +103,25 @@ const describeUnfilled = ({ items }: Setup, columns: readonly TableColumn[]): st
           `that column, grade ${item.target} by itself, with --roster.`;
   });
 
+/**
+ * Moves this run's grades to their columns.
+ * @returns messages describing the moves
+ */
+function fillColumns(
+  book: Gradebook,
+  columns: readonly TableColumn[],
+  hasTitle: boolean,
+): string[] {
+  // Even without `--column`, a worksheet must not show another assignment's grades.
+  if (!hasTitle && book.isNewWorksheet)
+    for (const key of book.layout.roster) vacateColumn(book, key);
+  const moves = columns.flatMap((column) => moveGrades(book, column));
+  if (!hasTitle) return moves;
+  for (const { key, formerKey = key } of columns) returnColumn(book, formerKey, key);
+  restoreGrades(book);
+  return moves;
+}
+
 /** @throws UsageError */
 export function placeColumns(setup: Setup): PlacedColumns {
   const { ledger, layout, roster, items, title } = setup;
@@ -126,10 +130,15 @@ export function placeColumns(setup: Setup): PlacedColumns {
   const columns = setup.columns.map((column) => nameColumn(column, setup, pairs));
   const otherColumns = listOtherColumns(setup, pairs);
   const isNewWorksheet = hasNewParticipants(setup);
-  const book = { students: ledger.students, items, layout, isNewWorksheet };
-  if (title !== undefined) restoreGrades(book, otherColumns);
-  const moves = moveGrades(book, columns);
-  if (title !== undefined) for (const column of columns) returnColumn(book, column, otherColumns);
+  const placements = items.map(({ name, lab, target, columnKey }) => ({
+    name,
+    lab,
+    target,
+    key: pairs.get(columnKey) ?? columnKey,
+  }));
+  const isWorksheet = roster?.columns.Moodle !== undefined;
+  const book = { ledger, layout, placements, isWorksheet, isNewWorksheet };
+  const moves = fillColumns(book, columns, title !== undefined);
   const notes = [...renames, ...(title === undefined ? describeUnfilled(setup, columns) : moves)];
   return { pairs, columns, otherColumns, isNewWorksheet, notes };
 }

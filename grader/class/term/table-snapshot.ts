@@ -1,6 +1,7 @@
 /** A copy of what the table held before a run, which the audit compares the result with. */
 import type { Cells } from '../tables/cells.ts';
 import type { Ledger, SavedAssignment, SavedGrade, StudentRecord } from './ledger.ts';
+import { listHiddenItems } from './move-grades.ts';
 
 export type RowSnapshot = Pick<StudentRecord, 'rosterRow' | 'manualEdits' | 'writtenScores'> & {
   /** The student's row in the previous table, with any edits. Undefined if it had no such row. */
@@ -14,6 +15,7 @@ export type TableSnapshot = {
   readonly rosterKeys: readonly string[];
   readonly assignments: readonly SavedAssignment[];
   readonly decisionsPath: string | undefined;
+  readonly hiddenItems: ReadonlySet<string>;
   readonly rows: ReadonlyMap<StudentRecord, RowSnapshot>;
 };
 
@@ -32,6 +34,7 @@ export function takeSnapshot(ledger: Ledger, hasTable: boolean): TableSnapshot {
     rosterKeys: ledger.layout.roster,
     assignments: structuredClone(ledger.assignments ?? []),
     decisionsPath: ledger.decisionsPath,
+    hiddenItems: listHiddenItems(ledger),
     rows: new Map(ledger.students.map((record) => [record, copy(record)])),
   };
 }

@@ -46,7 +46,8 @@ function checkForgottenPenalty(
     if (count === 0) return [];
     return (
       `? ${formatCount(count, 'submission')} may be late, but this run applies no penalty. Rerun ` +
-      `the command with --due "${typed}" --late ${late}. To waive the penalty, use --late 0 there.`
+      `the command with --due "${typed}" --late ${late}. ` +
+      'To waive the penalty, pass that --due with --late 0.'
     );
   });
 }

@@ -40,13 +40,32 @@ test('the parts that shared a column return to it together', async () => {
   expect((await run({ ...LAB2, column: 'MapReduce' })).cells).toEqual(['7,5,', '9,,']);
 });
 
+test("a borrower's --overwrite doesn't outlast its stay", async () => {
+  const { lab, run } = await startTerm('Canvas');
+  lab.cells['ada'] = '6.5';
+  await run();
+  await run({ ...LAB2, column: 'Lab 1', overwrite: true });
+  expect((await run({ ...LAB2, column: 'MapReduce' })).cells).toEqual(['6.5,,', '9,,']);
+});
+
+test("a mistaken trial doesn't get a column back", async () => {
+  const { run } = await startTerm('Canvas');
+  await run({ ...LAB2, only: '2a-first-job', column: 'Lab 1' });
+  await run();
+  expect((await run({ column: 'MapReduce' })).cells).toEqual([',,', '7,,']);
+});
+
 test('an edit that 1.5.0 set aside returns with its lab', async () => {
   const { top, run, edit } = await startTerm('Canvas');
   edit('cy', '6');
   await run({ ...LAB2, column: 'Lab 1' });
   const ledger = fs.readFileSync(`${top}/grades.ledger.json`, 'utf8');
   expect(ledger).toContain('"#lab1 ');
-  writeFiles(top, { 'grades.ledger.json': ledger.replaceAll('"#lab1 ', '"lab1 ') });
+  writeFiles(top, {
+    'grades.ledger.json': ledger
+      .replaceAll('"#lab1 ', '"lab1 ')
+      .replace(/"hiddenItems":\{.*?\},/, ''),
+  });
   expect((await run()).cells).toEqual(['7,,6', ',,']);
 });
 
