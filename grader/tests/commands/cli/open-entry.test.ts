@@ -20,7 +20,7 @@ test('npm run open can test a program in another folder', () => {
   const entry = handIn(findLab('lab4'), folder);
   // Part A doesn't need this file, so the skeleton can stand in for it.
   fs.rmSync(path.join(folder, 'clerk.ts'));
-  expect(openTests('lab4a', entry)).toMatch(/Tests +10 passed \(10\)/);
+  expect(openTests('lab4a', entry)).toMatch(/Tests +(\d+) passed \(\1\)/);
 });
 
 test('a failing test is skipped while its step still has a TODO', () => {

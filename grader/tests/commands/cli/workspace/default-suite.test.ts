@@ -3,6 +3,8 @@
  */
 import { expect, test } from 'vitest';
 import { runCommand } from '../../../../cli/main.ts';
+import { readSuite } from '../../../../engine/suites/suite.ts';
+import { findLab } from '../../../../labs/run-scenario.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 import { Folder } from '../update/folders.ts';
 import { type } from '../update/real-course.ts';
@@ -19,10 +21,14 @@ const deposit = (step, amount) => `export default {
   },
 };`;
 
-/** The exam suite drops both scenarios of step A5, and adds two scenarios, one of them hidden. */
+const DROPPED = (await readSuite(findLab('lab1')))
+  .filter(({ scenario }) => scenario.steps.includes('A5'))
+  .map(({ id }) => id);
+
+/** The exam suite drops the scenarios of step A5, and adds two scenarios, one of them hidden. */
 const SUITES = {
   'exam/lab.ts': `export default { lab: 'lab1', withCourse: true, parts: { A: ['large', 'secret'] },
-    drop: ['1a-swarm', '1a-nobody-there'], showsFor: { secret: 'nothing' } };`,
+    drop: ${JSON.stringify(DROPPED)}, showsFor: { secret: 'nothing' } };`,
   'exam/scenarios/large.ts': deposit('A1', 777_777),
   'exam/scenarios/secret.ts': deposit('A2', 888_888),
   'extra/lab.ts': "export default { lab: 'lab1', parts: { A: ['small'] } };",
@@ -51,8 +57,9 @@ test('grade, replay, hint and progress use the suite', async () => {
   const ending = (code, pattern) => ({ code, out: expect.stringMatching(pattern) });
 
   // Each of the suite's own scenarios is worth 10 points.
-  const change = 20 - (await sumPoints('lab1', '1a-swarm', '1a-nobody-there'));
-  const [partA, total] = [25 + change, 100 + change];
+  const change = 20 - (await sumPoints('lab1', ...DROPPED));
+  const builtIn = findLab('lab1').parts[0].points;
+  const [partA, total] = [builtIn + change, 100 + change];
 
   student.write(corrupting(777_777));
   expect(run('grade lab1a')).toEqual(
@@ -60,7 +67,7 @@ test('grade, replay, hint and progress use the suite', async () => {
   );
   expect(run('replay large')).toEqual(ending(1, /✗ nothing-invented/));
   expect(run('hint large').out).toContain('about nothing-invented, step A1');
-  expect(run('grade lab1a --no-suites')).toEqual(ending(0, /RPC: 25\/25/));
+  expect(run('grade lab1a --no-suites')).toEqual(ending(0, `RPC: ${builtIn}/${builtIn}`));
   expect(run('progress').out).toMatch(new RegExp(`${partA - 10}/${total} .* A 3/4`));
 
   student.write(corrupting(888_888));
