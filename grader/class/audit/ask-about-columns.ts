@@ -87,7 +87,8 @@ function askAboutTakenColumn({ session, items }: ColumnInputs, { cells }: Audite
         (pairs.get(item.columnKey) ?? item.columnKey) === own.key &&
         isTargetName(item.target) &&
         !session.before.hiddenItems.has(item.name) &&
-        !(isSameWork(item, own) && isTargetName(own.target)),
+        cells.some(({ old }) => old?.grades.some(({ gradeItem }) => gradeItem === item.name)) &&
+        (!isSameWork(item, own) || (item.lab === own.lab && !isTargetName(own.target))),
     );
     return !last
       ? []
@@ -96,19 +97,20 @@ function askAboutTakenColumn({ session, items }: ColumnInputs, { cells }: Audite
   });
 }
 
-/** Asks about a lab that continues in a different worksheet, because its grades come along. */
-function askAboutNewWorksheet({ session }: ColumnInputs, { cells }: AuditedTable): string[] {
-  const [own] = session.columns;
-  const isCarried = cells.some(
-    ({ key, exported, old }) =>
-      key === own?.key &&
-      exported !== undefined &&
-      old?.grades.some((one) => one.gradeItem === own.name && one.columnKey === key),
-  );
-  return own && session.isNewWorksheet && session.column !== undefined && isCarried
+/** Asks about a new worksheet that has inherited grades or edits from the previous one. */
+function askAboutNewWorksheet({ session, items }: ColumnInputs, { cells }: AuditedTable): string[] {
+  const [[own], [last]] = [session.columns, items];
+  if (!own || !session.isNewWorksheet || session.column === undefined) return [];
+  const isCarried = ({ key, exported, record, old }: AuditedCell): boolean =>
+    exported !== undefined &&
+    old !== undefined &&
+    (old.grades.some((one) => one.gradeItem === own.name && one.columnKey === key) ||
+      // After a run without `--column`, nothing says whose edits these are.
+      (last?.column === undefined && key in old.manualEdits && key in record.manualEdits));
+  return cells.some(isCarried)
     ? [
-        `? ${own.name} was last graded with a different worksheet, whose grades and edits carry ` +
-          'over. If this is a separate assignment, pass a new file to --out.',
+        '? This is a different worksheet, but earlier grades or edits carry over to it. If it is ' +
+          'for a separate assignment, pass a new file to --out.',
       ]
     : [];
 }
@@ -118,7 +120,8 @@ const listGrades = (cells: readonly AuditedCell[]): string =>
 
 /** Asks about the edits in a column that an assignment has left, since they may be meant for it. */
 const askAboutLeftEdits = ({ session }: ColumnInputs, { cells }: AuditedTable): string[] =>
-  session.columns.flatMap(({ name, key, formerKey = key }) => {
+  session.columns.flatMap(({ name, target, key, formerKey = key }) => {
+    if (!isTargetName(target)) return [];
     const left = cells.filter(
       (cell) =>
         cell.key === formerKey &&
@@ -157,7 +160,9 @@ const askAboutEmptiedColumn = ({ session }: ColumnInputs, { cells }: AuditedTabl
       const isRecreated =
         own.every(({ exported = '' }) => isPlaceholder(exported)) &&
         (lost.length < filled.length ||
-          lost.some(({ oldKey }) => !pairColumns([], [oldKey], session.list.roster).has(oldKey)));
+          lost
+            .slice(0, 1)
+            .some(({ oldKey }) => !pairColumns([], [oldKey], session.list.roster).has(oldKey)));
       return isRecreated && lost.length > 0
         ? `? ${showColumn(key)} is now empty in the gradebook, so these manual grades are gone: ` +
             `${listGrades(lost)}. To keep one, enter it in the table.`

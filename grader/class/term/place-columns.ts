@@ -9,6 +9,7 @@ import { addColumnNames, followColumns, listFilledKeys, locateColumns } from './
 import type { GradeItem } from './grade-items.ts';
 import type { Ledger } from './ledger.ts';
 import {
+  listHiddenItems,
   moveGrades,
   restoreGrades,
   returnColumn,
@@ -117,7 +118,8 @@ function fillColumns(
     for (const key of book.layout.roster) vacateColumn(book, key);
   const moves = columns.flatMap((column) => moveGrades(book, column));
   if (!hasTitle) return moves;
-  for (const { key, formerKey = key } of columns) returnColumn(book, formerKey, key);
+  for (const { key, formerKey = key } of columns)
+    if (formerKey !== key) returnColumn(book, formerKey, key);
   restoreGrades(book);
   return moves;
 }
@@ -136,8 +138,10 @@ export function placeColumns(setup: Setup): PlacedColumns {
     target,
     key: pairs.get(columnKey) ?? columnKey,
   }));
-  const isWorksheet = roster?.columns.Moodle !== undefined;
-  const book = { ledger, layout, placements, isWorksheet, isNewWorksheet };
+  const participantKey = layout.roster[roster?.columns.Moodle ?? -1];
+  // Grades lose the mark that older ledgers rely on when a run moves them to an added column.
+  for (const name of listHiddenItems(ledger)) (ledger.hiddenItems ??= {})[name] ??= name;
+  const book = { ledger, layout, placements, participantKey, isNewWorksheet };
   const moves = fillColumns(book, columns, title !== undefined);
   const notes = [...renames, ...(title === undefined ? describeUnfilled(setup, columns) : moves)];
   return { pairs, columns, otherColumns, isNewWorksheet, notes };

@@ -24,13 +24,18 @@ export function suspendCell(record: StudentRecord, owner: string, key: string): 
   if (edit === undefined && !scores && !record.reportedConflicts?.[key]) return;
   if (edit !== undefined) (record.suspendedEdits ??= {})[label] = edit;
   if (scores) (record.suspendedScores ??= {})[label] = scores;
-  for (const field of CELL_FIELDS) {
-    const text = record[field]?.[key];
-    if (text) ((record.suspendedCells ??= {})[label] ??= {})[field] = text;
-  }
+  const values = CELL_FIELDS.map((field) => [field, record[field]?.[key] ?? '']);
+  (record.suspendedCells ??= {})[label] = Object.fromEntries(values);
   delete record.manualEdits[key];
   delete record.writtenScores[key];
   forgetConflicts(record, key);
+}
+
+/** Sets aside only the export's value for a cell. */
+export function suspendValue(record: StudentRecord, owner: string, key: string): void {
+  const text = record.rosterRow[key];
+  if (text) (record.suspendedCells ??= {})[`${owner} ${key}`] = { rosterRow: text };
+  delete record.rosterRow[key];
 }
 
 export function resumeCell(record: StudentRecord, owner: string, key: string): void {
@@ -41,6 +46,7 @@ export function resumeCell(record: StudentRecord, owner: string, key: string): v
   for (const field of CELL_FIELDS) {
     const text = record.suspendedCells?.[label]?.[field];
     if (text) record[field] = { ...record[field], [key]: text };
+    else if (text === '') delete record[field]?.[key];
   }
   delete record.suspendedScores?.[label];
   delete record.suspendedCells?.[label];

@@ -69,6 +69,22 @@ test('an edit that 1.5.0 set aside returns with its lab', async () => {
   expect((await run()).cells).toEqual(['7,,6', ',,']);
 });
 
+test("a trial doesn't keep a borrowed column from returning", async () => {
+  const { run } = await startTerm('Canvas');
+  await run({ ...LAB2, only: '2a-first-job', column: 'Lab 1' });
+  await run({ ...LAB2, column: 'Lab 1' });
+  expect((await run({ ...LAB2, column: 'MapReduce' })).cells).toEqual(['7,,', '9,,']);
+});
+
+test("a trial doesn't carry an edit into the lab's next part", async () => {
+  const top = makeFolder({ 'roster.csv': 'Login,Grade\nada,\n', 'in/ada.zip': work(7) });
+  await runClass(top, { column: 'Grade', only: '1a-herd' });
+  await runClass(top, { column: 'Grade', labs: ['lab1a+lab1b'] });
+  writeFiles(top, { 'grades.csv': 'Login,Grade\nada,6\n' });
+  const next = await runClass(top, { column: 'Grade', labs: ['lab1c+lab1d'] });
+  expect(next).toMatchObject({ code: 0, rows: [['ada', '7']] });
+});
+
 test('a plain Grade column can belong to a separate export for each lab', async () => {
   const top = makeFolder({
     'roster.csv': 'Login,Grade\nada,\n',
@@ -140,4 +156,22 @@ test("a new worksheet and its trial aren't compared with the last one", async ()
 test('the same lab in a new worksheet needs review', async () => {
   const run = startWorksheets();
   expect([await run(5201, ''), await run(6201, '', { download: 'again' })]).toEqual(['0 7', '1 8']);
+});
+
+test('worksheets that each list one group are told apart', async () => {
+  const top = makeFolder({
+    '5201/Ada Li_5201_assignsubmission_file/a.zip': work(7),
+    '5202/Bo Li_5202_assignsubmission_file/a.zip': work(5),
+    '6201/Ada Li_6201_assignsubmission_file/a.zip': work(30),
+    '6202/Bo Li_6202_assignsubmission_file/a.zip': work(40),
+  });
+  const results = [];
+  for (const number of [5201, 5202, 6201, 5202, 6202, 6201, 5201, 5202]) {
+    const [header, ...rows] = createWorksheet(number < 6000 ? 5201 : 6201).split('\n');
+    writeFiles(top, { 'roster.csv': `${header}\n${rows.find((row) => row.includes(number))}\n` });
+    const labs = [number < 6000 ? 'lab1a' : 'lab1b'];
+    const run = await runClass(top, { download: `${number}`, labs, column: 'Grade' });
+    results.push(`${run.code} ${run.rows[0][4]}`);
+  }
+  expect(results).toEqual([7, 5, 30, 5, 40, 30, 7, 5].map((score) => `0 ${score}`));
 });
