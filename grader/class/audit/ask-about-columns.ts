@@ -115,6 +115,29 @@ function askAboutNewWorksheet({ session, items }: ColumnInputs, { cells }: Audit
     : [];
 }
 
+/** Before 1.6.0, a lab's worksheets shared their edits, so the ledger can't say whose they are. */
+function askAboutSharedEdits({ session, items }: ColumnInputs): string[] {
+  const { ledger, list } = session;
+  // Every run of a later version saves `seenDecisions`.
+  if (ledger.seenDecisions || list.roster?.columns.Moodle === undefined) return [];
+  const labs = items.flatMap(({ lab, target, column }) =>
+    column && isTargetName(target) ? lab : [],
+  );
+  const shared = labs.find((lab, i) => labs.indexOf(lab) < i);
+  const labels = ledger.students
+    .filter(
+      ({ manualEdits, suspendedEdits }) =>
+        Object.keys({ ...manualEdits, ...suspendedEdits }).length > 0,
+    )
+    .map(({ label }) => label);
+  return shared === undefined || labels.length === 0
+    ? []
+    : [
+        `? An earlier version didn't record which of the worksheets for ${shared} your edits were ` +
+          `for. In each worksheet, check the grades and feedback of ${labels.join(', ')}.`,
+      ];
+}
+
 const listGrades = (cells: readonly AuditedCell[]): string =>
   cells.map(({ record, previous = '' }) => `${quote(previous)} for ${record.label}`).join(', ');
 
@@ -212,6 +235,7 @@ export const askAboutColumns = (run: ColumnInputs, table: AuditedTable): string[
   ...askAboutTakenName(run),
   ...askAboutTakenColumn(run, table),
   ...askAboutNewWorksheet(run, table),
+  ...askAboutSharedEdits(run),
   ...askAboutLeftEdits(run, table),
   ...askAboutEmptiedColumn(run, table),
   ...askAboutTakenTitle(run, table),

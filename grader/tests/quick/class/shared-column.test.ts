@@ -175,3 +175,23 @@ test('worksheets that each list one group are told apart', async () => {
   }
   expect(results).toEqual([7, 5, 30, 5, 40, 30, 7, 5].map((score) => `0 ${score}`));
 });
+
+test("an old ledger's edits need review if one lab had several worksheets", async () => {
+  const top = makeFolder({
+    'in/Ada Li_5201_assignsubmission_file/a.zip': work(7),
+    'next/Ada Li_6201_assignsubmission_file/a.zip': work(30),
+  });
+  async function run(first: number, lab: string, download: string) {
+    writeFiles(top, { 'roster.csv': createWorksheet(first) });
+    return (await runClass(top, { download, labs: [lab], column: 'Grade' })).code;
+  }
+  await run(5201, 'lab1a', 'in');
+  await run(6201, 'lab1b', 'next');
+  const read = (name: string): string => fs.readFileSync(`${top}/${name}`, 'utf8');
+  const { seenDecisions: _, hiddenItems: __, ...old } = JSON.parse(read('grades.ledger.json'));
+  writeFiles(top, {
+    'grades.ledger.json': JSON.stringify(old),
+    'grades.csv': read('grades.csv').replace(',30,', ',6,'),
+  });
+  expect([await run(5201, 'lab1a', 'in'), await run(5201, 'lab1a', 'in')]).toEqual([1, 0]);
+});
