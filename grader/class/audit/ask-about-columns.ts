@@ -133,7 +133,7 @@ function askAboutSharedEdits({ session, items }: ColumnInputs): string[] {
   return shared === undefined || labels.length === 0
     ? []
     : [
-        `? An earlier version didn't record which of the worksheets for ${shared} your edits were ` +
+        `? An earlier version didn't record which ${shared} worksheet your edits were ` +
           `for. In each worksheet, check the grades and feedback of ${labels.join(', ')}.`,
       ];
 }
