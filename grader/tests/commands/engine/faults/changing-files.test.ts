@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
+import { readVersions } from '../../../../class/grading/course-version.ts';
 import { createJob, gradeJob } from '../../../../class/grading/grade-job.ts';
 import { loadGradingInputs } from '../../../../class/grading/grading-inputs.ts';
 import { runLocally } from '../../../../class/grading/run-locally.ts';
@@ -67,6 +68,28 @@ test('a suite that is edited during or just before a run gives no grade', async 
   });
   expect(await run()).toMatch(/lab\.ts changed during grading$/);
   expect(await run()).toMatch(/changed while the command was starting$/);
+});
+
+test('a course that is edited after it was hashed gives no grade, locally or on a worker', async () => {
+  const { course } = readVersions();
+  const worker = await loadGradingInputs([]);
+  expect(worker.version).toBe(course);
+
+  const edited = path.join(ROOT, 'grader/kit/story.ts');
+  const { readFileSync, statSync } = fs;
+  vi.spyOn(fs, 'readFileSync').mockImplementation((file, options) =>
+    file === edited ? '// Edited.' : readFileSync(file, options),
+  );
+  vi.spyOn(fs, 'statSync').mockImplementation((file, options) =>
+    file === edited ? Object.assign(statSync(file), { size: 10 }) : statSync(file, options),
+  );
+  const end = await new Promise((resolve) => {
+    void runLocally(1)([{ job: { ...job, course } }], (_, result) => resolve(result));
+  });
+  expect(end.message).toMatch(/changed while the command was starting$/);
+  await expect(worker.guard.run(() => gradeJob(job, 1))).rejects.toThrow(
+    'story.ts changed during grading',
+  );
 });
 
 test.each<[string, typeof readSubmission]>([
