@@ -18,6 +18,7 @@ export const NARROWED_TESTS: Readonly<Record<string, readonly string[]>> = {
   'commands/class/queue': [],
   'commands/class/random-terms': [],
   'commands/class/similar-names': [],
+  'commands/class/table-lock': [],
   'commands/cli/bad-input/terminal': [],
   'commands/cli/elective': ['lab6', 'lab7'],
   'commands/cli/inspect': [],
@@ -45,12 +46,11 @@ export const NARROWED_TESTS: Readonly<Record<string, readonly string[]>> = {
   'quick/class/play-term': [],
   'quick/class/random-worksheets': [],
   'quick/class/shared-column': [],
-  'quick/class/table-lock': [],
   'quick/class/unapplied-decisions': [],
   'quick/class/whose-work': [],
 };
 
-const SLOW_TEST = /^grader\/tests\/(programs|commands)\//;
+const SLOW_TEST = /^grader\/tests\/(programs|commands|releases)\//;
 const LOOPS_OVER_LABS = /\bTESTED_LABS\b|\beach\(LABS\b|\bof LABS\b|\bLABS\.(flatMap|map|slice)\b/;
 const HAS_SNAPSHOT = /\b(toMatch\w*Snapshot|readRecorded)\(/;
 
