@@ -1,23 +1,21 @@
 /**
  * Correct submissions that never change, for tests that edit a program or quote its code. Editing a
- * solution then can't break those tests. These are the programs recorded with release 1.5.0.
+ * solution then can't break those tests. They are the solutions of release 1.5.0, stored as text in
+ * `sample-programs/` so that no formatter or rename touches them.
  */
-import { strFromU8 } from 'fflate';
+import fs from 'node:fs';
+import path from 'node:path';
 import type { Lab } from '../../kit/manifest.ts';
-import { readArchive } from './releases/recording.ts';
 
-const RELEASE = '40f10640';
+const SAMPLES = path.join(import.meta.dirname, 'sample-programs');
 
 /** Reads one file that a student writes, such as `labs/lab1-rpc/client.ts`. */
-export function readSampleFile(file: string): string {
-  const bytes = readArchive(RELEASE)[file];
-  if (!bytes) throw new Error(`The sample programs have no file ${file}.`);
-  return strFromU8(bytes);
-}
+export const readSampleFile = (file: string): string =>
+  fs.readFileSync(path.join(SAMPLES, `${path.relative('labs', file)}.txt`), 'utf8');
 
 /** Reads all the files that a student writes for a lab, keyed by their paths under `labs/`. */
 export function readSampleProgram({ folder }: Pick<Lab, 'folder'>): Record<string, string> {
-  const source = new RegExp(`^labs/${folder}/(?!play\\.ts)[^/]+(?<!\\.test)\\.ts$`);
-  const files = Object.keys(readArchive(RELEASE)).filter((file) => source.test(file));
+  const names = fs.readdirSync(path.join(SAMPLES, folder)).filter((name) => name.endsWith('.txt'));
+  const files = names.toSorted().map((name) => `labs/${folder}/${path.basename(name, '.txt')}`);
   return Object.fromEntries(files.map((file) => [file, readSampleFile(file)]));
 }
