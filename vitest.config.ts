@@ -85,6 +85,7 @@ const ALL_TESTS: TestUserConfig = {
       exclude: GENERATED_FILE_TESTS,
       globalSetup: 'grader/tests/commands/install-packages.ts',
     }),
+    defineTier('releases', { globalSetup: 'grader/tests/commands/install-packages.ts' }),
   ],
 };
 

@@ -35,6 +35,9 @@ jobs:
         exclude:
           - { job: quick, shard: 2 }
           - { job: quick, shard: 3 }
+          # The oldest and the newest Node stand in for the versions between them.
+          - { job: commands, node: 22 }
+          - { job: commands, node: 24 }
         # A run is the same everywhere: the quick job compares digests on each platform.
         include:
           - { job: programs, os: ubuntu-latest, node: 24, shard: 1 }

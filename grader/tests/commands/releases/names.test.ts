@@ -39,7 +39,7 @@ test('a missing name is reported, however deeply it is nested', () => {
 test.each(['#kit', '#kit/lab1', '#kit/lab3', '#kit/mutant'])(
   "the file that a 1.5.0 suite's tsconfig.json gives for %s has the same exports",
   async (name) => {
-    const tsconfig = readArchive('40f10640')['released/suite-lab1/tsconfig.json'];
+    const tsconfig = readArchive('1.5.0')['released/suite-lab1/tsconfig.json'];
     const [file] = JSON.parse(Buffer.from(tsconfig).toString()).compilerOptions.paths[name];
     const older = await import(path.join(ROOT, 'released/suite-lab1', file));
     expect({ ...older }).toEqual({ ...(await import(name)) });

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { UpdatedClone } from '../../support/releases/updated-clone.ts';
 
-const clone = new UpdatedClone('bec23d67');
+const clone = new UpdatedClone('1.0.0');
 beforeEach(() => clone.reset());
 afterAll(() => clone.remove());
 

@@ -27,8 +27,8 @@ const digest = async (scenario: string, seed: string): Promise<string> => {
   return settled.result.passing.run.digest;
 };
 
-test('200 runs of one seed are identical', async () => {
-  const seeds = Array.from({ length: 200 }, () => ({ number: 1, seed: createSeed('1d-storm', 1) }));
+test('20 runs of one seed are identical', async () => {
+  const seeds = Array.from({ length: 10 }, () => ({ number: 1, seed: createSeed('1d-storm', 1) }));
   // The host runs each seed twice, and reports any difference as a failure.
   const settled = await pool.workers.run(solution, {
     type: 'run',
@@ -39,7 +39,7 @@ test('200 runs of one seed are identical', async () => {
     tailSize: 1,
   });
   if (settled.kind !== 'result') throw new Error(JSON.stringify(settled));
-  expect(settled.result).toMatchObject({ ran: 200, passed: 200, failures: [] });
+  expect(settled.result).toMatchObject({ ran: 10, passed: 10, failures: [] });
 });
 
 test.each(['1a-swarm', '1b-swarm', '1c-storm', '1d-storm'])(

@@ -5,7 +5,8 @@ import { listFlags } from '../../../cli/commands/declarations/index.ts';
 import { FORMAT_NAMES } from '../../../formats/index.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { loadKit } from '../../../labs/run-scenario.ts';
-import { LABS, scenarioIds } from '../../../labs/index.ts';
+import { allScenarioIds } from '../../../kit/manifest.ts';
+import { LABS } from '../../../labs/index.ts';
 import { listAnchors, listCommands } from '../../support/releases/public-words.ts';
 import { listReleases, readAdditions, RECORDED } from '../../support/releases/recording.ts';
 
@@ -20,16 +21,18 @@ for (const lab of LABS) {
   const rules = (await loadKit(lab.id)).rules.rules.map(({ id }) => id);
   const former = Object.entries(lab.renamedRules ?? {}).filter(([, id]) => rules.includes(id));
   for (const id of [...rules, ...former.map(([one]) => one)]) words.add(`rule ${lab.id} ${id}`);
-  for (const id of scenarioIds(lab)) words.add(`scenario ${lab.id} ${id}`);
+  for (const id of allScenarioIds(lab)) words.add(`scenario ${lab.id} ${id}`);
 }
 
 test('every recorded release is tested', () => {
-  const recorded = fs.readdirSync(RECORDED).flatMap((file) => /^(\w+)\.zip$/.exec(file)?.[1] ?? []);
+  const recorded = fs
+    .readdirSync(RECORDED)
+    .flatMap((file) => /^(.+\d)\.zip$/.exec(file)?.[1] ?? []);
   expect(listReleases().toSorted()).toEqual(recorded.toSorted());
 });
 
 test.each(listReleases())('the recording of %s is under 1 MB', (release) => {
-  const files = fs.readdirSync(RECORDED).filter((file) => file.startsWith(release));
+  const files = fs.readdirSync(RECORDED).filter((file) => file.startsWith(`${release}.`));
   const sizes = files.map((file) => fs.statSync(path.join(RECORDED, file)).size);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_000_000);
 });

@@ -1,7 +1,9 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { expect } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
+import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
 import { linkPackages } from '../link-packages.ts';
 import { skipTypeCheck, useOneHost } from '../quick-start.ts';
 import { MISTAKE, typeCommand, unpackRelease, type Printed } from './recording.ts';
@@ -52,6 +54,13 @@ export class UpdatedClone {
 
   type(line: string, isEnough?: (stdout: string) => boolean): Promise<Printed> {
     return typeCommand(this.folder, line, isEnough);
+  }
+
+  /** Runs `npm run grade LINE`, which must print no warning, and returns the report. */
+  async grade(line: string): Promise<GradeReport> {
+    const { stdout, stderr } = await this.type(`grade ${line} --json --jobs 1`);
+    expect(stderr).toBe('');
+    return JSON.parse(stdout) as GradeReport;
   }
 
   remove(): void {

@@ -1,23 +1,20 @@
-import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { readJournals } from '../../../../../labs/harness/real/journal-file.ts';
-import { GradeJob, gradeJob } from '../../../../class/grading/grade-job.ts';
-import { useQueuedSuite } from '../../../../class/queue/queued-suite.ts';
-import { unpack } from '../../../../class/queue/wire.ts';
-import { parseCsv } from '../../../../class/tables/csv.ts';
-import { readSavedFailure } from '../../../../engine/saved/failure-format.ts';
-import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
-import { listFields } from '../../../support/releases/public-words.ts';
+import { readJournals } from '../../../../labs/harness/real/journal-file.ts';
+import { GradeJob, gradeJob } from '../../../class/grading/grade-job.ts';
+import { useQueuedSuite } from '../../../class/queue/queued-suite.ts';
+import { unpack } from '../../../class/queue/wire.ts';
+import { parseCsv } from '../../../class/tables/csv.ts';
+import { readSavedFailure } from '../../../engine/saved/failure-format.ts';
+import { LABS } from '../../../labs/index.ts';
+import { IS_FULL_RUN, isTested } from '../../support/tested-labs.ts';
 import {
+  CLASS_WITH_COLUMNS,
   CLASS_WITH_DECISIONS,
-  COMMANDS_FILE,
   JOB_ADDRESS,
   LEGACY_SALTED_CLASS,
-  LIKE_NODE,
   OFFICIAL_GRADE,
   OFFICIAL_REPORT_FILE,
-  OWN_RULES,
   QUEUE_JOB_FILE,
   QUEUE_SECRET,
   RARE_MISTAKE,
@@ -26,38 +23,17 @@ import {
   SALTED_CLASS,
   SUITE_TERMS,
   TERM,
-  type RecordedCommand,
-} from '../../../support/releases/recording.ts';
-import { compareWithLater } from '../../../support/releases/repeated-code.ts';
-import {
-  isTestedRelease,
-  TESTED_LABS,
-  IS_FULL_RUN,
-  isTested,
-} from '../../../support/tested-labs.ts';
-import { UpdatedClone } from '../../../support/releases/updated-clone.ts';
-import { LABS } from '../../../../labs/index.ts';
-
-/** A pattern for the source files of a lab and of the labs it depends on. */
-const matchProgram = (lab: string): string =>
-  `^labs/(${{ lab4: 'lab[34]', lab5: 'lab[345]' }[lab] ?? lab})-[^/]+/` +
-  `[^/]+(?<!\\.test|/play)\\.ts$`;
+} from '../../support/releases/recording.ts';
+import { UpdatedClone } from '../../support/releases/updated-clone.ts';
 
 /** A class table without its remarks, whose wording may change. */
 const scores = (text: string) => text.split('\n').map((row) => row.split(',').slice(0, 2));
 
-/** Registers the tests that run a release's programs and stored files on the current course. */
-export async function testRelease(release: string): Promise<void> {
-  const isRepeated = await compareWithLater(release);
+/** Registers the tests that open a release's stored files with the current course. */
+export function testStoredData(release: string): void {
   const words = readList(release, 'words');
   // CI treats skipped tests as failures, so don't register tests for commands the release lacked.
-  const ifOffered = (command: string, examples: readonly string[] = [command]) =>
-    words.includes(`command ${command}`) ? examples : [];
-  const labs = [...new Set(words.flatMap((word) => /^scenario (\w+)/.exec(word)?.[1] ?? []))];
-  const testedLabs = labs.filter((lab) => TESTED_LABS.some(({ id }) => id === lab));
-  /** Lists the labs whose program or `files` no later release has. */
-  const listUnique = (files: (lab: string) => string = matchProgram) =>
-    testedLabs.filter((lab) => !isRepeated(new RegExp(`${matchProgram(lab)}|${files(lab)}`)));
+  const ifOffered = (command: string) => words.filter((word) => word === `command ${command}`);
   const since120 = words.filter((word) => word === 'rule lab7 agreement');
   const since130 = words.filter((word) => word === 'flag grade --like-node');
   const isSince150 = OFFICIAL_REPORT_FILE in readArchive(release);
@@ -67,121 +43,11 @@ export async function testRelease(release: string): Promise<void> {
   beforeEach(() => clone.reset());
   afterAll(() => clone.remove());
 
-  async function grade(line: string): Promise<GradeReport> {
-    const { stdout, stderr } = await clone.type(`grade ${line} --json --jobs 1`);
-    expect(stderr).toBe('');
-    return JSON.parse(stdout) as GradeReport;
-  }
-
-  test('all its open tests pass, unchanged', async () => {
-    const all = clone.files.filter((file) => file.endsWith('.test.ts'));
-    expect(all.length).toBeGreaterThan(labs.length * 3);
-    const tested = listUnique((lab) => `^labs/${lab}-[^/]+/(?!play)`);
-    const repeated = labs.filter((lab) => !tested.includes(lab));
-    const own = all.filter((file) => !repeated.some((lab) => file.startsWith(`labs/${lab}-`)));
-    if (own.length === 0) return;
-
-    const args = ['node_modules/vitest/vitest.mjs', 'run', ...own, '--reporter=json'];
-    const printed = await new Promise<string>((resolve) =>
-      execFile(
-        process.execPath,
-        [...args, '--no-isolate', '--maxWorkers=1'],
-        { cwd: clone.folder },
-        (_, out) => resolve(out),
-      ),
-    );
-    const { testResults, numTotalTests, numPassedTests } = JSON.parse(printed);
-    expect(testResults.filter(({ status }: { status: string }) => status !== 'passed')).toEqual([]);
-    expect([testResults.length, numPassedTests]).toEqual([own.length, numTotalTests]);
-  });
-
-  test.each(listUnique((lab) => `^released/scenarios-${lab}/`))(
-    'five of its %s scenarios pass, unchanged',
-    async (lab) => {
-      const { scenarios } = await grade(`${lab} --suites released/scenarios-${lab}`);
-      expect(scenarios.map(({ verdict }) => verdict)).toEqual(Array(5).fill('pass'));
-    },
-  );
-
-  test.each(listUnique())('its %s solution passes every current scenario', async (lab) => {
-    const { scenarios, errors } = await grade(`${lab} --seeds 1`);
-    expect(errors).toBeUndefined();
-    expect(scenarios.length).toBeGreaterThan(20);
-    expect(scenarios.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
-  });
-
-  /** Lists Lab 7, unless a later release has its program and these folders too. */
-  const listUniqueLab7 = (folders: string) =>
-    listUnique(() => `^released/(${folders})/`).filter((lab) => lab === 'lab7');
-
-  test.each(listUniqueLab7('my-suite'))('its %s suite with custom rules passes', async () => {
-    const { code, stdout, stderr } = await clone.type(OWN_RULES[0]);
-    expect(code, stdout + stderr).toBe(0);
-  });
-
-  test.each(listUniqueLab7('tickets|tickets-suite'))('its custom %s rule finds a bug', async () => {
-    const { code, stdout } = await clone.type(OWN_RULES[1]);
-    expect(code).toBe(1);
-    // In the 1.2.0 suite, proof rows don't refer to events, so no source line is printed.
-    const next =
-      release === 'd8b91d15' ? 'Code that ran, [^]*propose' : 'returned at .*consensus.ts:12';
-    expect(stdout).toMatch(new RegExp(`n2  answers "ticket 1"\\s+${next}`));
-  });
-
-  test.each(since130.length > 0 ? listUniqueLab7('library|wrong-library') : [])(
-    'its --like-node libraries get the same verdicts in %s',
-    async () => {
-      const [correct, wrong] = [await clone.type(LIKE_NODE[0]), await clone.type(LIKE_NODE[1])];
-      expect(correct.code, correct.stdout + correct.stderr).toBe(0);
-      expect([wrong.code, wrong.stdout]).toEqual([1, expect.stringContaining('✗ linearizable')]);
-    },
-  );
-
-  if (!isTestedRelease(release)) return;
-
-  // The Lab 3 suite also has the guide's scenario, mutant and rule.
-  test.each(
-    ifOffered('suite', testedLabs).filter(
-      (lab) => !isRepeated(new RegExp(`^released/suite-${lab}/`)),
-    ),
-  )('its suite for %s passes suite check', async (lab) => {
-    expect(clone.read('released/suite-lab3/rules/index.ts')).toContain('small-messages');
-    const { stdout, stderr, code } = await clone.type(`suite check released/suite-${lab}`);
-    // Since 1.4.0, most new suites start without a mutant.
-    const hasMutants = clone.files.some((file) => file.includes(`/suite-${lab}/mutants/`));
-    expect(stdout + stderr).toMatch(
-      hasMutants
-        ? 'Every scenario kills a mutant, and every mutant is killed.'
-        : /^[^!✗]*all pass[^!✗]*$/,
-    );
-    if (lab === 'lab6' && hasMutants)
-      expect(stdout).toContain('! 6a-lost-messages rejects parts-a-to-d/slowest');
-    expect(code).toBe(0);
-  });
-
-  test.runIf(isTested('lab1', 'lab3'))(
-    'its commands keep their exit codes and JSON fields',
-    async () => {
-      clone.makeMistake();
-      for (const { line, code, fields } of JSON.parse(
-        clone.read(COMMANDS_FILE),
-      ) as RecordedCommand[]) {
-        const printed = await clone.type(line);
-        expect(printed.code, `${line}\n${printed.stdout}${printed.stderr}`).toBe(code);
-        const now = fields ? listFields(JSON.parse(printed.stdout)) : [];
-        expect(
-          (fields ?? []).filter((field) => !now.includes(field)),
-          line,
-        ).toEqual([]);
-      }
-    },
-  );
-
   test.runIf(isTested('lab1'))('progress shows its scores, even after grading again', async () => {
     const before = await clone.type('progress');
     expect(before.stdout).toMatch(/Lab 1 .* 25\/100 .* A ✓/);
     expect(before.stderr).toBe('');
-    await grade('1b-ghost');
+    await clone.grade('1b-ghost');
     expect((await clone.type('progress')).stdout).toMatch(/Lab 1 .* \d\d\/100 .* A ✓/);
   });
 
@@ -233,7 +99,7 @@ export async function testRelease(release: string): Promise<void> {
     'its costs are read, and not recorded twice',
     async () => {
       const before = clone.read('.grades/costs.txt');
-      await grade('6d-few-messages');
+      await clone.grade('6d-few-messages');
       const after = clone.read('.grades/costs.txt');
       expect(after.slice(0, before.length)).toBe(before);
       expect(after.slice(before.length)).not.toContain(before.trim());
@@ -317,7 +183,7 @@ export async function testRelease(release: string): Promise<void> {
       const readAll = () => ['stamps', 'claims'].map((one) => clone.read(`.grades/${one}.txt`));
       const [stamps = '', claims] = readAll();
       expect(claims).toContain('lab7 A loss claimed');
-      await grade('lab7a');
+      await clone.grade('lab7a');
       const [newStamps = '', newClaims] = readAll();
       expect([newStamps.slice(0, stamps.length), newClaims]).toEqual([stamps, claims]);
       expect(stamps).not.toContain(
@@ -405,6 +271,28 @@ export async function testRelease(release: string): Promise<void> {
       const { code, stdout, stderr } = await clone.type(LEGACY_SALTED_CLASS);
       expect([code, stdout + stderr]).toEqual([0, expect.stringContaining('keeps its seeds')]);
       expect(scores(clone.read('released/legacy-salted.csv'))).toEqual(scores(table));
+    },
+  );
+
+  const since160 = 'released/columns.ledger.json' in readArchive(release) ? [release] : [];
+
+  test.runIf(isTested('lab1')).each(since160)(
+    'a renamed column that another part took over gets its scores, edits and reviews back',
+    async () => {
+      const readScores = () =>
+        parseCsv(clone.read('released/columns.csv'))
+          .slice(1)
+          .map((row) => row.slice(2).join());
+      expect(readScores()).toEqual(['ada,30,', 'bob,0,', 'cy,25,']);
+      // Bob's zero and the decision without effect were reported already, so both runs exit with 0.
+      const moved = await clone.type(`${CLASS_WITH_COLUMNS} lab1b --column Spare`);
+      expect(moved.code, moved.stdout + moved.stderr).toBe(0);
+      expect(readScores()).toEqual(['ada,13,30', 'bob,0,30', 'cy,25,30']);
+      // This names the column by its earlier title, and changes a score that was imported.
+      fs.appendFileSync(clone.path('released/columns.decisions.csv'), ',cy,style,Remote,,-1\n');
+      const adjusted = await clone.type(`${CLASS_WITH_COLUMNS} lab1a`);
+      expect(adjusted.code, adjusted.stdout + adjusted.stderr).toBe(0);
+      expect(readScores()).toEqual(['ada,13,30', 'bob,0,30', 'cy,24,30']);
     },
   );
 

@@ -1,0 +1,3 @@
+import { testRelease } from '../test-release.ts';
+
+testRelease('1.5.0');

@@ -1,0 +1,3 @@
+import { testRelease } from '../test-release.ts';
+
+testRelease('pre-1.0');
