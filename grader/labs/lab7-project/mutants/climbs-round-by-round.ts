@@ -13,7 +13,7 @@ export const declaration = defineMutant({
 class Mutant extends Paxos {
   /** Like many programs, it doesn't cache decisions, so each call raises the ballot. */
   override propose(key: Key, own: Text): Promise<Text> {
-    this.decided.delete(key);
+    if (this.decided.delete(key)) this.proposers.delete(key);
     return super.propose(key, own);
   }
 

@@ -1,5 +1,5 @@
 import { defineMutant } from '#kit/mutant';
-import type { Key } from '../../../../labs/lab7-project/types.ts';
+import type { Key, Text } from '../../../../labs/lab7-project/types.ts';
 import type { Ballot } from '../../../../solutions/lab7-project/ballots.ts';
 import { Paxos } from '../../../../solutions/lab7-project/consensus.ts';
 import { AsksItselfRemotely } from './shared/asks-itself-remotely.ts';
@@ -15,6 +15,11 @@ export const declaration = defineMutant({
 
 class Mutant extends Paxos {
   private readonly ballots = new Map<Key, Ballot>();
+
+  /** Calls for the same key share a ballot, where the solution's share a whole proposer. */
+  override propose(key: Key, own: Text): Promise<Text> {
+    return this.runProposer(key, own);
+  }
 
   protected override chooseBallot(key: Key, toBeat: Ballot): Ballot {
     if (toBeat >= (this.ballots.get(key) ?? 0))
