@@ -30,7 +30,7 @@ async function callSilentServers(story: BankStory): Promise<void> {
 export default defineScenario({
   steps: ['A3', 'A4'],
   points: 4,
-  title: 'a client retries when the request or the reply is lost.',
+  title: 'a client retries each unanswered call until the call ends, and then stops.',
   note: '04-messages-and-rpc#timeouts',
   cites: 'Birrell & Nelson 1984, §3.1',
   shape: 'story',

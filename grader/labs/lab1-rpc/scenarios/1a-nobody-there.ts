@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab1';
 export default defineScenario({
   steps: ['A5'],
   points: 2,
-  title: 'a call returns `refused` only if the server refused it.',
+  title: 'a call ends by its deadline, and returns `refused` only if the server refused it.',
   note: '04-messages-and-rpc#unknown',
   cites: 'Saltzer, Reed & Clark 1984',
   shape: 'story',

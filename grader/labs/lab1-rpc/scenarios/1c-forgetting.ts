@@ -28,7 +28,7 @@ const copyFirstMessages = ({ nemesis }: BankStory, from: NodeId): { release(): v
 export default defineScenario({
   steps: ['C2'],
   points: 4,
-  title: "a server's memory stays small after hundreds of calls.",
+  title: "a server's memory stays small, but it forgets no result that is still needed.",
   note: '05-exactly-once#forgetting',
   cites: 'Liskov, Shrira & Wroclawski 1991',
   shape: 'story',

@@ -62,7 +62,7 @@ async function payHundredsOfTimes(story: BankStory): Promise<void> {
 export default defineScenario({
   steps: ['C3'],
   points: 5,
-  title: 'two calls with the same payment ID move the money only once.',
+  title: 'a repeated payment ID moves the money only once, and gets the right result.',
   note: '05-exactly-once#put-with-an-id',
   cites: 'Helland 2012; RFC 9110 §9.2.2',
   shape: 'story',

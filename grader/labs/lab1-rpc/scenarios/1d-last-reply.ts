@@ -6,7 +6,7 @@ const OWNER = 'alice'.padEnd(8000, ' of the house');
 export default defineScenario({
   steps: ['D4'],
   points: 0,
-  title: 'a forgotten intent is deleted, even if the client crashes just after its reply.',
+  title: 'forgotten intents are deleted and the others finish, even if the client crashes.',
   note: '05-exactly-once#intents',
   shape: 'story',
   extraRules: ['bounds-client-memory', 'keeps-trying', 'quiet-after-end'],

@@ -121,7 +121,7 @@ async function batch(story: BankStory, { late = 0, length = 0 }: Batch): Promise
 export default defineScenario({
   steps: ['D4'],
   points: 2,
-  title: 'a client reports the same outcome after each restart, until the intent is forgotten.',
+  title: 'a client keeps each outcome across restarts, and deletes it when told to forget it.',
   note: '05-exactly-once#forgetting',
   cites: 'Saltzer, Reed & Clark 1984',
   shape: 'story',

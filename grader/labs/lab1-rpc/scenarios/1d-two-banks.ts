@@ -12,7 +12,7 @@ async function loseFirstRequest(story: BankStory, bank: NodeId): Promise<void> {
 export default defineScenario({
   steps: ['D2'],
   points: 3,
-  title: 'a bank that is down does not delay intents for a different bank.',
+  title: 'a bank that is down delays only its own intents, and no intent is lost or altered.',
   note: '05-exactly-once#intents',
   shape: 'story',
   witnesses: {

@@ -10,7 +10,7 @@ const SLOW_RTT = 600;
 export default defineScenario({
   steps: ['E3'],
   points: 6,
-  title: 'calls need few messages, even while an attacker sends forged ones.',
+  title: 'calls need few messages and bytes, even while an attacker sends forged messages.',
   note: '04-messages-and-rpc#backoff',
   cites: 'Karn & Partridge 1987; RFC 6298',
   shape: 'story',

@@ -4,7 +4,7 @@ import { isNthSeed } from '#kit/wide';
 export default defineScenario({
   steps: ['C1'],
   points: 4,
-  title: 'if a worker crashes, another worker runs its map task again.',
+  title: 'map tasks are rerun sparingly, but always if their worker crashes.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
   witnesses: { within: 'a worker crashed during its first map task' },

@@ -9,7 +9,7 @@ import {
 export default defineScenario({
   steps: ['C2'],
   points: 0,
-  title: 'the job finishes no matter which workers can reach each other.',
+  title: 'the job finishes no matter which workers can reach each other, even if one fails.',
   note: '09-mapreduce#execute-again',
   shape: 'swarm',
   seeds: 6,

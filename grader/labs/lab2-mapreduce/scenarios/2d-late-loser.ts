@@ -4,7 +4,7 @@ import { seedNumber } from '#kit/wide';
 export default defineScenario({
   steps: ['D2'],
   points: 4,
-  title: "if two workers run the same task, the slower worker's result has no effect.",
+  title: "a slow worker's task is run again, and its late result has no effect.",
   note: '09-mapreduce#stragglers',
   shape: 'story',
   witnesses: { late: 'a slow worker was still working when the job finished' },

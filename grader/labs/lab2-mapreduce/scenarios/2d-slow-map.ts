@@ -4,7 +4,7 @@ import { isNthSeed } from '#kit/wide';
 export default defineScenario({
   steps: ['D1'],
   points: 5,
-  title: 'a slow worker does not delay the map tasks.',
+  title: 'map tasks are rerun sparingly, yet a slow worker does not delay them.',
   note: '09-mapreduce#stragglers',
   cites: 'Dean & Ghemawat, MapReduce (2004), §3.6',
   shape: 'story',

@@ -3,7 +3,7 @@ import { COORDINATOR, defineScenario } from '#kit/lab2';
 export default defineScenario({
   steps: ['E1'],
   points: 2,
-  title: 'a coordinator that restarts after the last task still ends the job.',
+  title: 'a coordinator that restarts after the last task ends the job without redoing it.',
   note: '09-mapreduce#the-journal',
   shape: 'story',
   witnesses: { restart: 'the coordinator restarted after all output files had been written' },

@@ -5,7 +5,7 @@ const BUSY = 2500;
 export default defineScenario({
   steps: ['A4'],
   points: 1,
-  title: 'each term has at most one leader, even if a fault follows every vote.',
+  title: 'no term has two leaders and `status` is right, even if a fault follows every vote.',
   note: '13-raft-safety#election-safety',
   cites: 'Raft §5.2, Figure 2',
   shape: 'swarm',

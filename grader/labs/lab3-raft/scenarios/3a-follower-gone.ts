@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab3';
 export default defineScenario({
   steps: ['A2'],
   points: 1,
-  title: 'a leader stays leader when one of its followers crashes.',
+  title: 'a leader stays leader and keeps sending heartbeats when a follower crashes.',
   note: '11-raft-elections#timers',
   cites: 'Raft §5.2',
   shape: 'story',

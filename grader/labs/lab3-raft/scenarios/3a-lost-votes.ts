@@ -6,7 +6,7 @@ const TERMS = 13;
 export default defineScenario({
   steps: ['A2'],
   points: 1,
-  title: 'a candidate that gets too few votes starts another election.',
+  title: 'a candidate that gets too few votes starts another election after a random timeout.',
   note: '11-raft-elections#timers',
   cites: 'Raft §5.2',
   shape: 'story',

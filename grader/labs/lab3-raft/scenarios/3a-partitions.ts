@@ -15,7 +15,7 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['A3'],
   points: 1,
-  title: 'no term has two leaders, even if the network is partitioned.',
+  title: 'no term has two leaders and election timeouts are respected, even with partitions.',
   note: '13-raft-safety#election-safety',
   cites: 'Raft §5.2, Figure 3',
   shape: 'swarm',

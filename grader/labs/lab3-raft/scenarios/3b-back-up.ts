@@ -11,7 +11,7 @@ async function proposeBatch(story: RaftStory, at: string, count: number): Promis
 export default defineScenario({
   steps: ['B4'],
   points: 2,
-  title: 'a leader needs only a few round trips to find where a log differs.',
+  title: 'a leader finds where a log differs in a few round trips, without pausing.',
   note: '12-raft-log#back-up-fast',
   cites: 'Raft §5.3, last paragraphs',
   shape: 'story',

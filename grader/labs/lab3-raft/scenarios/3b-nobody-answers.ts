@@ -5,7 +5,7 @@ const COMMANDS = 40;
 export default defineScenario({
   steps: ['B3'],
   points: 1,
-  title: 'if a follower does not reply, the leader sends no extra messages.',
+  title: 'a leader sends heartbeats but no extra messages if a follower does not reply.',
   note: '12-raft-log#budgets',
   shape: 'story',
   extraRules: ['sends-heartbeats', 'few-messages'],

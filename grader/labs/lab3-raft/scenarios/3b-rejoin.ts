@@ -49,7 +49,7 @@ async function deposeAndRejoin(
 export default defineScenario({
   steps: ['B3'],
   points: 1,
-  title: 'a former leader drops its uncommitted entries.',
+  title: 'a former leader drops its uncommitted entries, and accepts no more commands.',
   note: '13-raft-safety#leader-completeness',
   cites: 'Raft §5.3',
   shape: 'story',

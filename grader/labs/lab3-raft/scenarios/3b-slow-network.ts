@@ -21,7 +21,7 @@ async function proposeSteadily(story: RaftStory): Promise<void> {
 export default defineScenario({
   steps: ['B3'],
   points: 1,
-  title: 'servers commit commands even if a round trip takes 100 ms.',
+  title: 'servers commit commands and catch up even if a round trip takes 100 ms.',
   note: '12-raft-log#commit',
   cites: 'Raft §5.6',
   shape: 'story',

@@ -11,7 +11,7 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['C2'],
   points: 1,
-  title: 'no committed command is lost, even if crashes follow every kind of message and save.',
+  title: 'no committed command is lost and `status` is right, no matter when servers crash.',
   note: '14-raft-persistence#before-the-answer',
   shape: 'swarm',
   seeds: 10,

@@ -3,7 +3,7 @@ import { reachAgreement, defineScenario, snapshotIndexOnDisk, varyClusterSize } 
 export default defineScenario({
   steps: ['D3'],
   points: 1,
-  title: 'restarted servers continue from their snapshots.',
+  title: 'restarted servers continue from their snapshots, and keep their logs short.',
   note: '15-raft-snapshots#restart',
   cites: 'Raft §7',
   shape: 'story',

@@ -11,7 +11,7 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['D3'],
   points: 1,
-  title: 'services reach the same state, even if a fault follows each snapshot.',
+  title: 'services reach the same state without needless saves, despite faults after snapshots.',
   note: '15-raft-snapshots#install',
   shape: 'swarm',
   seeds: 14,

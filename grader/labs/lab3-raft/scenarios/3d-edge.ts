@@ -15,7 +15,7 @@ const HEARTBEATS = matchRequests('AppendEntries', {
 export default defineScenario({
   steps: ['D1'],
   points: 1,
-  title: 'a server that has trimmed its log can still check prevLogIndex.',
+  title: 'a server that has trimmed its log can still check prevLogIndex and request votes.',
   note: '15-raft-snapshots#trim',
   cites: 'Raft §7, Figure 12 (lastIncludedIndex, lastIncludedTerm)',
   shape: 'story',

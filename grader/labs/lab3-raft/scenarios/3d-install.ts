@@ -11,7 +11,7 @@ import { seedNumber } from '#kit/wide';
 export default defineScenario({
   steps: ['D2'],
   points: 1,
-  title: 'a leader that has deleted old entries sends a snapshot instead.',
+  title: 'a leader deletes old entries, and sends a snapshot to a follower that needs them.',
   note: '15-raft-snapshots#install',
   cites: 'Raft §7, Figure 13',
   shape: 'story',

@@ -3,7 +3,7 @@ import { reachAgreement, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
 export default defineScenario({
   steps: ['D1'],
   points: 1,
-  title: 'a late or repeated call to snapshot does no harm.',
+  title: 'a late call to snapshot still trims the log, and a repeated one does no harm.',
   note: '15-raft-snapshots#trim',
   shape: 'story',
   extraRules: ['log-is-trimmed', 'thrifty-saves'],

@@ -4,7 +4,7 @@ import { seedNumber } from '#kit/wide';
 export default defineScenario({
   steps: ['D3'],
   points: 1,
-  title: 'a restarted server can send its saved snapshot to other servers.',
+  title: 'a restarted server keeps its saved snapshot, and can send it to other servers.',
   note: '15-raft-snapshots#restart',
   cites: 'Raft §7',
   shape: 'story',

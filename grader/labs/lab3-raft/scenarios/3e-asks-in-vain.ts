@@ -9,7 +9,7 @@ const isPreVote = (message: Plain): boolean => {
 export default defineScenario({
   steps: ['E1'],
   points: 1,
-  title: 'a server that lacks a committed entry cannot win a pre-vote.',
+  title: 'a server that lacks a committed entry neither wins a pre-vote nor delays an election.',
   note: '23-raft-challenges#pre-vote',
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',

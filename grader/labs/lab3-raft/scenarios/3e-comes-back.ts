@@ -23,7 +23,7 @@ async function electSlowly(story: RaftStory): Promise<void> {
 export default defineScenario({
   steps: ['E1'],
   points: 1,
-  title: 'a server that returns from a partition does not depose the leader.',
+  title: 'a returning server does not depose the leader, but a crashed leader is replaced.',
   note: '23-raft-challenges#pre-vote',
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',

@@ -3,7 +3,7 @@ import { readFrom, defineScenario } from '#kit/lab3';
 export default defineScenario({
   steps: ['E3'],
   points: 2,
-  title: 'a deposed leader answers no reads, even if it believes that it is still the leader.',
+  title: 'only the current leader answers reads, even if a deposed one believes that it leads.',
   note: '23-raft-challenges#reads',
   cites: 'Ongaro, dissertation §6.4',
   shape: 'story',

@@ -13,7 +13,7 @@ import type { AppendEntriesArgs } from '../../../../labs/lab3-raft/types.ts';
 export default defineScenario({
   steps: ['E4'],
   points: 1,
-  title: 'a server that joins counts toward the majority immediately.',
+  title: 'a cluster grows one server at a time, and each counts toward the majority at once.',
   note: '16-membership#one-at-a-time',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'story',

@@ -3,7 +3,7 @@ import { defineScenario } from '#kit/lab3';
 export default defineScenario({
   steps: ['E1'],
   points: 1,
-  title: 'a server that can send but not receive does not depose the leader.',
+  title: 'a server that can send but not receive neither deposes the leader nor floods it.',
   note: '23-raft-challenges#pre-vote',
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',

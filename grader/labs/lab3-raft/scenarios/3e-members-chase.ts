@@ -17,7 +17,7 @@ const BUSY = 2500;
 export default defineScenario({
   steps: ['E4'],
   points: 1,
-  title: 'any two majorities overlap, even if a fault follows each membership change.',
+  title: 'majorities overlap and no read is stale, despite faults after membership changes.',
   note: '16-membership#one-at-a-time',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'swarm',

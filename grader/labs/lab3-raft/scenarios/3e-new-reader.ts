@@ -18,7 +18,7 @@ async function readAtOnce(story: RaftStory, count: number): Promise<void> {
 export default defineScenario({
   steps: ['E3'],
   points: 1,
-  title: 'a new leader does not answer reads until it knows what is committed.',
+  title: 'a new leader answers reads promptly, but only once it knows what is committed.',
   note: '23-raft-challenges#reads',
   cites: 'Ongaro, dissertation §6.4',
   shape: 'story',

@@ -14,7 +14,7 @@ const BUSY = 2200;
 export default defineScenario({
   steps: ['E3'],
   points: 1,
-  title: 'no read is stale, even if each leader receives a read while it is partitioned.',
+  title: 'reads are answered and never stale, even if each leader gets one while partitioned.',
   note: '23-raft-challenges#reads',
   shape: 'swarm',
   seeds: 10,

@@ -3,7 +3,7 @@ import { defineScenario, pickOperation } from '#kit/lab4';
 export default defineScenario({
   steps: ['A2', 'A3'],
   points: 2,
-  title: 'a follower either rejects a request or forwards it at most once.',
+  title: 'a follower rejects a request or forwards it at most once, and no read is stale.',
   note: '18-replicated-kv#the-waiter',
   shape: 'story',
   witnesses: { asked: 'a write was confirmed right after a follower had received a read' },

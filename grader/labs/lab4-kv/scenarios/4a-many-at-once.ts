@@ -18,7 +18,7 @@ async function sendBurst(story: KvStory, leader: string): Promise<void> {
 export default defineScenario({
   steps: ['A2'],
   points: 2,
-  title: 'twenty concurrent requests each get their own result.',
+  title: 'concurrent requests each get their own result, however many or similar they are.',
   note: '18-replicated-kv#wait-for-the-log',
   shape: 'story',
   witnesses: { together: 'twenty requests were pending at the same time' },

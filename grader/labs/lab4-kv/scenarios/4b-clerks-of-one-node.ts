@@ -3,7 +3,7 @@ import { defineScenario, matchClientReplies, varyClusterSize } from '#kit/lab4';
 export default defineScenario({
   steps: ['B2'],
   points: 4,
-  title: 'each clerk has a unique client ID, and a new one after a restart.',
+  title: 'no client ID or sequence number is reused, even after a restart or a timeout.',
   note: '18-replicated-kv#a-name-and-a-number',
   shape: 'story',
   witnesses: { restarted: 'a clerk wrote after its node had restarted' },

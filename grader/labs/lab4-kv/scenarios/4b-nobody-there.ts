@@ -4,7 +4,7 @@ import { drawDuration, isNthSeed } from '#kit/wide';
 export default defineScenario({
   steps: ['B1'],
   points: 3,
-  title: 'without a majority, a call ends at its deadline with `unknown`.',
+  title: 'a call retries until its deadline if there is no majority, then returns `unknown`.',
   note: '18-replicated-kv#ask-again',
   shape: 'story',
   extraRules: ['ends-by-deadline'],

@@ -26,7 +26,7 @@ async function registerInVain(story: KvStory): Promise<void> {
 export default defineScenario({
   steps: ['C3'],
   points: 2,
-  title: 'when 46 clerks have made calls, a server keeps at most 40 sessions.',
+  title: 'a server keeps at most 40 sessions and calls end in time, however many clerks call.',
   note: '18-replicated-kv#forget',
   cites: 'Ongaro, dissertation, §6.3',
   shape: 'story',

@@ -3,7 +3,7 @@ import { defineScenario, watchCopies, writeUntilSnapshot } from '#kit/lab4';
 export default defineScenario({
   steps: ['C1'],
   points: 3,
-  title: 'every server keeps its log short, even after being partitioned.',
+  title: 'every server keeps its log short, and catches up after being partitioned.',
   note: '18-replicated-kv#a-short-log',
   cites: 'Raft, §7',
   shape: 'story',

@@ -5,7 +5,7 @@ import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
 export default defineScenario({
   steps: ['D2'],
   points: 2,
-  title: 'a lagging follower applies the latest write before it answers a read.',
+  title: 'a follower replies to every read, and applies the latest write before it answers.',
   note: '18-replicated-kv#any-server',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',

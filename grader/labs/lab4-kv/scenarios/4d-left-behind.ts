@@ -6,7 +6,7 @@ import { drawDuration, isNthSeed } from '#kit/wide';
 export default defineScenario({
   steps: ['D2'],
   points: 2,
-  title: 'a follower never answers a read with stale data, however far behind it is.',
+  title: "a follower's reads are never stale and write nothing, however far behind it is.",
   note: '18-replicated-kv#any-server',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',

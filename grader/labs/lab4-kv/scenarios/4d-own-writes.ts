@@ -7,7 +7,7 @@ const SESSION_READ: StoryCall = { read: 'session', within: 5000 };
 export default defineScenario({
   steps: ['D3'],
   points: 2,
-  title: "a `session` read reflects its clerk's own writes, even without a majority.",
+  title: "a `session` read reflects its clerk's own writes, and needs no majority or log entry.",
   note: '18-replicated-kv#session-reads',
   cites: 'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994)',
   shape: 'story',

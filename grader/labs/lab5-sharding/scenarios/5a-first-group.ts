@@ -3,7 +3,7 @@ import { defineScenario, FIRST_CONFIG } from '#kit/lab5';
 export default defineScenario({
   steps: ['A2'],
   points: 2,
-  title: 'the only group in the map owns every shard and cannot leave.',
+  title: 'the only group owns every shard and cannot leave, and repeated changes do nothing.',
   note: '19-sharding#the-map',
   shape: 'story',
   finalCheck: { skip: 'it only calls pure functions' },

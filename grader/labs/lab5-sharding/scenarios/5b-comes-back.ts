@@ -28,7 +28,7 @@ const createManyPuts = (): Operation[] =>
 export default defineScenario({
   steps: ['B3'],
   points: 3,
-  title: 'a shard that returns to a group includes the writes made while it was away.',
+  title: 'a shard keeps all its data as it moves, even when it returns to an earlier group.',
   note: '19-sharding#delete',
   shape: 'story',
   witnesses: { back: 'a shard came back to its first owner' },

@@ -18,7 +18,7 @@ async function useOldestSession(story: ShardStory): Promise<void> {
 export default defineScenario({
   steps: ['B4'],
   points: 3,
-  title: 'two clerks never get the same client ID, even if shards move.',
+  title: 'client IDs stay unique even if shards move, and only old sessions expire.',
   note: '19-sharding#sessions-move-along',
   shape: 'story',
   witnesses: { same: 'clerks registered with the same shard before and after it moved' },

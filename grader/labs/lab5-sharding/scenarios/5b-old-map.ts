@@ -3,7 +3,7 @@ import { defineScenario, type ShardStory } from '#kit/lab5';
 export default defineScenario({
   steps: ['B2'],
   points: 4,
-  title: "a clerk with a stale shard map finds the shard's new owner.",
+  title: 'a clerk with a stale map finds the new owner, and its calls end by their deadlines.',
   note: '19-sharding#find-the-group',
   shape: 'story',
   // Some programs already migrate shards at this step. Enable `moves-by-the-map` so that an

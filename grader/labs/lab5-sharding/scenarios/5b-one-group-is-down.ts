@@ -11,7 +11,7 @@ async function callAll(story: ShardStory, within = 1000): Promise<void> {
 export default defineScenario({
   steps: ['B3'],
   points: 4,
-  title: 'if a group is down during a move, other groups still serve their shards.',
+  title: 'other shards are served and retries are paced if a group is down during a move.',
   note: '19-sharding#the-three-steps',
   shape: 'story',
   extraRules: ['serves-meanwhile', 'asks-seldom'],

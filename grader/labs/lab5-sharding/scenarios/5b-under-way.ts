@@ -35,7 +35,7 @@ async function writeDuringFreeze(story: ShardStory, from: string, to: string): P
 export default defineScenario({
   steps: ['B3'],
   points: 4,
-  title: 'only one group executes a write that arrives while its shard moves.',
+  title: 'only one group serves a read or write that arrives while its shard moves.',
   note: '19-sharding#who-answers',
   shape: 'story',
   witnesses: { met: 'a request arrived while its shard was being frozen' },

@@ -42,7 +42,7 @@ function pauseAtStep(story: ShardStory, controller: string): { isPaused(): boole
 export default defineScenario({
   steps: ['C2'],
   points: 2,
-  title: 'clients keep working after a group has left and been shut down.',
+  title: 'clients and controllers keep working after a group has left and been shut down.',
   note: '19-sharding#who-is-still-needed',
   shape: 'story',
   witnesses: { left: 'a group was shut down after its shards had moved' },

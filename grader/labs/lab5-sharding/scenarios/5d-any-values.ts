@@ -50,7 +50,7 @@ async function transactHundreds(story: ShardStory): Promise<void> {
 export default defineScenario({
   steps: ['D1'],
   points: 2,
-  title: 'a transaction can write any value to any key, including null and the empty string.',
+  title: 'transactions work with many keys and any values, including null and the empty string.',
   note: '20-transactions#all-or-nothing',
   shape: 'swarm',
   seeds: 6,

@@ -14,7 +14,7 @@ const RIVALS = ['c1', 'c2', 'c3', 'c4'];
 export default defineScenario({
   steps: ['D3'],
   points: 0,
-  title: 'four clerks that compete for all shards finish their transactions in time.',
+  title: 'transactions on many shards finish in time, despite rival or dead clerks.',
   note: '20-transactions#the-client-dies',
   shape: 'story',
   seeds: 4,

@@ -24,7 +24,7 @@ async function addInReverse(story: GossipStory, writer: NodeId, receiver: NodeId
 export default defineScenario({
   steps: ['A2'],
   points: 3,
-  title: 'an add travels along a chain of five replicas that can reach only their neighbors.',
+  title: 'adds cross a chain of five replicas, even if messages arrive in reverse order.',
   note: '25-gossip#compare-and-repair',
   shape: 'story',
   witnesses: { crossed: 'an add reached the other end of the chain' },

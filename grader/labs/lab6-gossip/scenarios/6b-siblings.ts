@@ -10,7 +10,7 @@ import { isNthSeed, splitTexts } from '#kit/wide';
 export default defineScenario({
   steps: ['B2'],
   points: 4,
-  title: 'a register keeps the values of two concurrent puts until a third put replaces them.',
+  title: 'each register keeps its own concurrent puts until a later put replaces them.',
   note: '26-merging#siblings',
   shape: 'story',
   witnesses: { siblings: 'a register showed two values' },

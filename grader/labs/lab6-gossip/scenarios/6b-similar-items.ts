@@ -13,7 +13,7 @@ async function removeSplitTexts(story: GossipStory, node: string): Promise<void>
 export default defineScenario({
   steps: ['B3'],
   points: 2,
-  title: 'a remove affects only the exact item, not items with similar strings.',
+  title: 'a remove or put supersedes only the right values, even if strings are similar.',
   note: '26-merging#carts',
   shape: 'story',
   witnesses: { empty: 'the cart was empty after the last remove' },

@@ -10,7 +10,7 @@ async function removeManyAdds(story: GossipStory, node: string): Promise<void> {
 export default defineScenario({
   steps: ['B3'],
   points: 3,
-  title: 'a stale replica or a delayed message does not bring back a removed item.',
+  title: 'a stale replica or a delayed message brings back no removed or replaced value.',
   note: '26-merging#carts',
   shape: 'story',
   witnesses: { stale: 'a replica still showed the item after the remove' },

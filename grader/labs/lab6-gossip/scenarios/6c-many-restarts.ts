@@ -3,7 +3,7 @@ import { defineScenario, waitInSlowChain } from '#kit/lab6';
 export default defineScenario({
   steps: ['C1'],
   points: 0,
-  title: 'after many restarts, a token is still small, and any replica accepts it within 30 s.',
+  title: 'tokens stay small across restarts, and any replica accepts them within 30 s.',
   note: '26-merging#tokens',
   shape: 'story',
   witnesses: { served: 'the far end of a chain served the session' },

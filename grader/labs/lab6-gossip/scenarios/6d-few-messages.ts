@@ -3,7 +3,7 @@ import { defineScenario, DISTANT_LINK, limitCosts, runLoad } from '#kit/lab6';
 export default defineScenario({
   steps: ['D2'],
   points: 7,
-  title: 'an add reaches all 25 replicas quickly and with few messages.',
+  title: 'an add reaches all 25 replicas quickly, with few messages and bytes.',
   note: '25-gossip#batch-and-route',
   shape: 'story',
   witnesses: { timed: 'the delays of adds were measured' },

@@ -3,7 +3,7 @@ import { defineScenario, DISTANT_LINK, limitCosts, runLoad } from '#kit/lab6';
 export default defineScenario({
   steps: ['E1'],
   points: 10,
-  title: 'every add reaches all 25 replicas within 600 ms, using at most 10 messages per add.',
+  title: 'adds reach all 25 replicas within the tightest limits on delay, messages and bytes.',
   note: '25-gossip#batch-and-route',
   shape: 'story',
   witnesses: { timed: 'the delays of adds were measured' },
