@@ -8,7 +8,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { readCourseSources } from '../../engine/install/course-sources.ts';
-import { gradingFolder, ROOT, solutionFolder } from '../../engine/paths.ts';
+import { ROOT, solutionFolder } from '../../engine/paths.ts';
+import { listAlternates } from '../../engine/programs/implementations.ts';
 import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 import { parseTimes } from './grades/course-copy.ts';
@@ -36,8 +37,7 @@ function readDesign(folder: string): [name: string, text: string][] {
 }
 
 function writeClass(folder: string, students: number): void {
-  const alternates = path.join(gradingFolder(LAB), 'alternates');
-  const others = fs.readdirSync(alternates).map((name) => path.join(alternates, name));
+  const others = listAlternates(LAB).map(({ entry }) => path.dirname(entry));
   const designs = [solutionFolder(LAB), ...others].map(readDesign);
   for (let i = 0; i < students; i++)
     for (const [name, text] of designs[i % designs.length] ?? [])

@@ -41,6 +41,13 @@ const listPairs = (lab) =>
     )
     .flatMap((pair, i) => (pair.isTested ? [[pair.title, pair, i]] : []));
 
+test('each program with scenarios that always run exists', () => {
+  const names = LABS.flatMap((lab) => lab.lower)
+    .flatMap((lower) => [...listAlternates(lower), ...variants(lower)])
+    .map(({ name }) => name.replace(/.*\//, ''));
+  expect(names).toEqual(expect.arrayContaining(Object.keys(ALWAYS)));
+});
+
 describe.each(LABS.filter((lab) => listPairs(lab).length > 0))('$id', (lab) => {
   let pool;
   beforeAll(async () => void (pool = await openKeepingHost(lab)));
