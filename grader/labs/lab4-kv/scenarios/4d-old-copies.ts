@@ -15,7 +15,7 @@ const CALL_DEADLINE = 7000;
 export default defineScenario({
   steps: ['D3'],
   points: 2,
-  title: '`session` reads are answered, but never with older data than the clerk has seen.',
+  title: 'a `session` read is answered, but never with older data than its clerk has seen.',
   note: '18-replicated-kv#session-reads',
   cites: 'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994)',
   shape: 'swarm',
