@@ -104,7 +104,8 @@ export const isUsualColumn = ({ session, items, typedColumn = '' }: ColumnInputs
 export function listTakenTitles(run: ColumnInputs, cells: readonly AuditedCell[]): string[] {
   const { columns, otherColumns, list, layout, pairs, column = -1 } = run.session;
   const { roster } = list;
-  if (!roster) return [];
+  // The titles of a Moodle worksheet are fixed.
+  if (!roster || roster.columns.Moodle !== undefined) return [];
   // A command that is merely repeated confirms nothing.
   const confirmed = isColumnConfirmed(run) && !isUsualColumn(run) && layout.roster[column];
   const oldKeys = new Map([...pairs].map(([old, key]) => [key, old]));

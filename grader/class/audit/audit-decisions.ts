@@ -1,16 +1,24 @@
 /** Checks that each row of the decisions file was applied, or belongs to another lab. */
 import { LABS } from '../../labs/index.ts';
+import type { Moment } from '../download/parse-time.ts';
 import type { Student } from '../people/class-list.ts';
 import type { Decision } from '../people/decision.ts';
 import { findNamedStudents, type Decisions } from '../people/decisions.ts';
-import { OWN_NOTE, simplifyColumn, type Override } from '../people/overrides.ts';
+import { simplifyColumn, type Override } from '../people/overrides.ts';
 import { quote } from '../submission/items.ts';
 import { hasOwnDecisions } from '../tables/class-files.ts';
 import { matchGradebookColumns } from '../tables/gradebook-column.ts';
 import type { ClassGrades, StudentGrade } from '../term/compute-grades.ts';
 import { appliesTo } from '../term/find-overrides.ts';
 import { isOverlapping, isTargetName, type GradeItem } from '../term/grade-items.ts';
-import { findPlatformTime, isBefore } from '../term/lateness.ts';
+import {
+  applyPenalty,
+  countMinutesLate,
+  findPlatformTime,
+  isBefore,
+  withZone,
+  type Lateness,
+} from '../term/lateness.ts';
 import { digestOf } from '../term/ledger.ts';
 import { listHiddenItems } from '../term/move-grades.ts';
 import { relativeToTable, type GradingSession } from '../term/open-session.ts';
@@ -101,20 +109,42 @@ function checkUnapplied(
     const reason = "overlaps this run's parts, but isn't one of the table's columns";
     return isOurs ? flag(reason, isSpent || undefined) : [];
   }
-  return matches.length > 0 && !matches.includes(column ?? -1)
+  if (matches.length === 0 || matches.includes(column ?? -1))
+    return flag("isn't a lab or a column of this table");
+  // With a shared file, a different table may fill that column.
+  return hasOwnDecisions(files)
     ? flag('is a gradebook column that no lab has filled yet', true)
-    : flag("isn't a lab or a column of this table");
+    : [];
 }
 
 /** Lists a student's submission times in the labs that a row applies to. */
 const listTimes = (row: Override, student: Student | undefined, grades: readonly StudentGrade[]) =>
   grades.flatMap(({ column }) => (appliesTo(row, column) && student?.times.get(column.lab)) || []);
 
+/** Whether a student would get a different grade if `handedIn` replaced the platform's time. */
+function couldChangeGrade(
+  handedIn: Moment,
+  student: Student,
+  { column, result }: StudentGrade,
+  session: GradingSession,
+): boolean {
+  const time = student.times.get(column.lab);
+  if (!time?.due) return false;
+  const minutesLate = countMinutesLate(withZone(handedIn, time.due), time.due);
+  const entered = { ...time, minutesLate, isLate: minutesLate > 0 };
+  if (!entered.isLate && student.tooLate.get(column.lab)?.length) return true;
+  const { penalty } = session.findLatePolicy(student, column);
+  const getPoints = (lateness: Lateness): number =>
+    applyPenalty(result?.score ?? 0, lateness, penalty).points;
+  return getPoints(time) !== getPoints(entered);
+}
+
 /** Explains why a row had no effect on a student's grades, if it had none. */
 function explainNoEffect(
   row: Override,
   student: Student | undefined,
   grades: readonly StudentGrade[],
+  session: GradingSession,
   label: string,
   wasExtended: boolean,
 ): string | undefined {
@@ -128,9 +158,15 @@ function explainNoEffect(
     ({ due, isLate }) => isLate && due && row.due && isBefore(row.due, due),
   );
   if (isEarly && !wasExtended) return `its date is before the deadline that ${label} missed.`;
-  if (!row.handedIn) return undefined;
-  if (attempts.length > 0 && attempts.every((one) => findPlatformTime(one)))
-    return `the platform's timestamp for ${label} takes priority over "handed in".`;
+  const { handedIn } = row;
+  if (!handedIn) return undefined;
+  if (student && attempts.length > 0 && attempts.every((one) => findPlatformTime(one)))
+    return grades.some(
+      (grade) =>
+        appliesTo(row, grade.column) && couldChangeGrade(handedIn, student, grade, session),
+    )
+      ? `the platform's timestamp for ${label} takes priority over "handed in".`
+      : undefined;
   return times.some(({ submittedAt, isLate }) => !submittedAt && isLate !== false)
     ? `"submission" doesn't name the attempt that counts for ${label}.`
     : undefined;
@@ -151,7 +187,7 @@ function checkApplied({ session, grades }: DecisionInputs, seen: Set<string>): R
       const extension = hashRow(row, 'extended');
       const dues = listTimes(row, student, own).flatMap(({ due }) => due ?? []);
       if (dues.some((due) => row.due && !isBefore(row.due, due))) seen.add(extension);
-      const problem = explainNoEffect(row, student, own, label, seen.has(extension));
+      const problem = explainNoEffect(row, student, own, session, label, seen.has(extension));
       return problem === undefined ? [] : { row, problem, mayBeRight: true };
     });
   });
@@ -160,16 +196,12 @@ function checkApplied({ session, grades }: DecisionInputs, seen: Set<string>): R
 /** Finds the rows that assign or exclude a submission that no download has ever contained. */
 function checkAssignments({ session, decisions }: DecisionInputs): ReviewItem[] {
   const { files, ledger } = session;
-  // Older ledgers don't say which rows were applied.
-  if (!ledger.seenDecisions) return [];
-  // In a shared file, a run into another table may have added the row.
-  const isOtherTables = ({ note }: Decision): boolean =>
-    !hasOwnDecisions(files) && OWN_NOTE.test(note);
+  // Older ledgers don't say which rows were applied, and a shared file has other tables' rows too.
+  if (!ledger.seenDecisions || !hasOwnDecisions(files)) return [];
   const { people } = session.list;
   return (
     decisions
       .listUnused()
-      .filter((row) => !isOtherTables(row))
       // A row can name a student who hasn't submitted yet.
       .filter(({ submission }) => !(people && findNamedStudents(people, submission)))
       .map((row) => ({

@@ -4,7 +4,7 @@
  */
 import iconv from 'iconv-lite';
 import { isPointsPossible } from '../people/roster.ts';
-import { readCell } from '../tables/cells.ts';
+import { readCell, readNumber } from '../tables/cells.ts';
 import { splitCsv } from '../tables/csv.ts';
 import type { StudentRecord } from '../term/ledger.ts';
 import type { GradingSession } from '../term/open-session.ts';
@@ -17,9 +17,14 @@ export type AuditedCell = {
   readonly text: string;
   /** The cell in this run's export. Undefined if the export lacks the row or the column. */
   readonly exported: string | undefined;
-  /** The cell in the previous table. Undefined if that table lacked the row or the column. */
+  /**
+   * The cell in the previous table. Undefined if that table lacked the row or the column. After a
+   * different Moodle worksheet, it's the score that this worksheet had, if the cell shows a score.
+   */
   readonly previous: string | undefined;
   readonly score: number | undefined;
+  /** The score that the same assignment had before this run. */
+  readonly oldScore: number | undefined;
   /** The student's state before this run, and the key that the column had in it. */
   readonly old: RowSnapshot | undefined;
   readonly oldKey: string;
@@ -65,12 +70,15 @@ export function readAuditedTable(session: GradingSession, table: WrittenTable): 
         return [];
       const oldKey = oldKeys.get(key) ?? key;
       const exported = rosterRow && i < rosterRow.length ? readCell(rosterRow[i]) : undefined;
-      const previous = old?.cells && lastKeys.has(oldKey) ? (old.cells[oldKey] ?? '') : undefined;
-      const { score } =
+      const { score, gradeItem } =
         record.grades.findLast((one) => one.columnKey === key && one.score !== undefined) ?? {};
+      const oldScore = old?.grades.find((grade) => grade.gradeItem === gradeItem)?.score;
+      let previous = old?.cells && lastKeys.has(oldKey) ? (old.cells[oldKey] ?? '') : undefined;
+      if (session.isNewWorksheet && i < layout.roster.length)
+        previous = readNumber(text) === score ? oldScore?.toString() : undefined;
       const isEmpty =
         !text && !exported && !previous && score === undefined && !old?.manualEdits[oldKey];
-      return isEmpty ? [] : { record, key, text, exported, previous, score, old, oldKey };
+      return isEmpty ? [] : { record, key, text, exported, previous, score, oldScore, old, oldKey };
     });
   });
   return { keys, cells };

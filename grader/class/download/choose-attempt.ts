@@ -112,8 +112,6 @@ function listWarnings(counting: Attempt, earlier: readonly Attempt[], lab: Lab):
   if (first.sender.key !== counting.sender.key)
     return [`${counts}, because it is newer than ${showAttempt(first)}.`];
   const before = differing.flatMap(({ parsed }) => parsed.labs[lab.id] ?? []);
-  if (own.isUntouched && before.some(({ isUntouched }) => !isUntouched))
-    return [`${counts}, but it contains only skeleton code, unlike an earlier attempt.`];
   const lost = listLabFiles(lab).written.filter(
     (name) => own.files?.[name] === undefined && before.some(({ files }) => files?.[name]),
   );

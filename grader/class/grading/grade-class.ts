@@ -52,7 +52,7 @@ export type ClassPlan = {
   readonly course: string;
   readonly submissions: readonly ClassSubmission[];
   readonly journal: Journal;
-  readonly writeTable: (known: KnownGrades) => void;
+  readonly writeTable: (known: KnownGrades, isComplete: boolean) => void;
   /** Whether each grade needs a student report, which includes a minimized failing run. */
   readonly hasReports?: boolean;
   readonly runTasks: RunTasks;
@@ -105,14 +105,15 @@ export async function gradeClass(plan: ClassPlan): Promise<ClassOutcome> {
     findJob: (student, column) => keys.get(name(student, column)),
     findError: (student, column) => errors.get(name(student, column)),
   };
-  const table = new ThrottledWriter(() => writeTable(known));
-  await table.flush();
   let done = 0;
+  const table = new ThrottledWriter(() => writeTable(known, done >= tasks.length));
+  await table.flush();
   await runTasks(tasks, ({ student, column, key }, result) => {
     if (result instanceof Error) errors.set(name(student, column), result.message);
     else explainFailedWrite('The .jsonl', () => journal.add({ student, column, key, result }));
+    done++;
     table.update();
-    onProgress?.(++done, tasks.length, student);
+    onProgress?.(done, tasks.length, student);
   });
   await table.flush();
   return { graded: tasks.length - errors.size, errors, known };

@@ -22,7 +22,7 @@ export const simplifyColumn = (name: string): string => name.toLowerCase().repla
 const POINTS = /^(?:(to) ?|([+-]) ?)?(\d+(?:[.,]\d\d?)?)$/i;
 
 /** Matches the notes that the command itself adds to the decisions file. */
-export const OWN_NOTE = /^(Not on the roster\.|No grade, because)/;
+const OWN_NOTE = /^(Not on the roster\.|No grade, because)/;
 
 export type OverrideCells = Readonly<Record<'lab' | 'due' | 'points' | 'handed in', string>>;
 

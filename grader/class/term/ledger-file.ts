@@ -13,7 +13,7 @@ export const readBytes = (file: string): Buffer | undefined =>
  * @returns undefined if the file is missing or damaged
  * @throws UsageError if its format is too new
  */
-function parseLedger(file: string): Ledger | undefined {
+export function parseLedger(file: string): Ledger | undefined {
   let value: unknown;
   try {
     value = JSON.parse(fs.readFileSync(file, 'utf8'));
@@ -27,6 +27,9 @@ function parseLedger(file: string): Ledger | undefined {
     );
   return Ledger.safeParse(renameFields(Ledger, value, 'code')).data;
 }
+
+export const formatLedger = (ledger: Ledger): string =>
+  JSON.stringify(renameFields(Ledger, ledger, 'stored'));
 
 type LedgerFiles = Pick<ClassFiles, 'table' | 'journal' | 'ledger'>;
 
@@ -58,8 +61,7 @@ export function writeWithLedger(files: LedgerFiles, ledger: Ledger, table: Buffe
   const oldTable = readBytes(files.table);
   // If the previous write crashed before its rename, finish it before overwriting `.next`.
   if (oldTable && parseLedger(next)?.tableDigest === digestOf(oldTable)) commit();
-  const updated: Ledger = { ...ledger, tableDigest: digestOf(table) };
-  writeClassFile(next, JSON.stringify(renameFields(Ledger, updated, 'stored')));
+  writeClassFile(next, formatLedger({ ...ledger, tableDigest: digestOf(table) }));
   if (!oldTable?.equals(table)) writeClassFile(files.table, table);
   commit();
 }

@@ -7,7 +7,7 @@ export type RowSnapshot = Pick<StudentRecord, 'rosterRow' | 'manualEdits' | 'wri
   /** The student's row in the previous table, with any edits. Undefined if it had no such row. */
   readonly cells: Cells | undefined;
   readonly overwritten: Cells;
-  readonly grades: readonly Pick<SavedGrade, 'gradeItem' | 'lab' | 'columnKey'>[];
+  readonly grades: readonly Pick<SavedGrade, 'gradeItem' | 'lab' | 'columnKey' | 'score'>[];
 };
 
 export type TableSnapshot = {
@@ -27,7 +27,7 @@ export function takeSnapshot(ledger: Ledger, hasTable: boolean): TableSnapshot {
     manualEdits: { ...record.manualEdits },
     writtenScores: structuredClone(record.writtenScores),
     overwritten: { ...record.overwritten },
-    grades: record.grades.map(({ gradeItem, lab, columnKey }) => ({ gradeItem, lab, columnKey })),
+    grades: record.grades.map((grade) => ({ ...grade })),
   });
   return {
     columnKeys: [...ledger.columnKeys],

@@ -113,8 +113,13 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
   const audited = readAuditedTable(session, table.written);
   const { cells } = audited;
   const losses = listLosses(cells, { ...run, wasEdited: table.wasEdited });
-  const blocked = noteBlockedScores(cells);
-  const seenCount = session.ledger.seenDecisions?.length;
+  const describeReported = (): string =>
+    JSON.stringify([
+      session.ledger.seenDecisions?.length,
+      session.ledger.students.map(({ reportedConflicts }) => reportedConflicts),
+    ]);
+  const reported = describeReported();
+  const blocked = noteBlockedScores(cells, session);
   const questions = [...askAboutColumns(run, audited), ...auditDecisions({ ...run, grades })];
   const lines = [
     ...describeHiddenColumns(run, audited),
@@ -136,6 +141,6 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
     changes: listChanges(cells, session),
     lines,
     reviewCount: losses.length + blocked.length + questions.length,
-    hasNews: blocked.length > 0 || session.ledger.seenDecisions?.length !== seenCount,
+    hasNews: describeReported() !== reported,
   };
 }

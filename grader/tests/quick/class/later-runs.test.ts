@@ -130,11 +130,11 @@ test("the manual's commands fill the Canvas column correctly and reuse the salt"
   const people = ['ada', 'mary', 'bert'].map((login) => ({ first: login, last: 'Li', login }));
   const top = makeFolder({
     'roster.csv': ROSTERS.canvas(people).replace('Lab 1 ', 'Lab 3 '),
-    'submissions/download.zip': zip({
+    'submissions/lab3.zip': zip({
       'liada_LATE_4101_901_raft.ts': '50',
       'limary_LATE_4102_902_raft.ts': '60',
     }),
-    'submissions/late/bert.zip': zip({ 'raft.ts': '70' }),
+    'submissions/lab3-late/bert.zip': zip({ 'raft.ts': '70' }),
   });
   const salts = new Set<string | undefined>();
   const runTasks: ClassRun['runTasks'] = (tasks, onEnd) => {
@@ -161,7 +161,7 @@ test("the manual's commands fill the Canvas column correctly and reuse the salt"
   }
   expect(columns).toEqual(['0: 50,60,', '0: 40,48,', '0: 40,48,56', '0: 40,60,56', '0: 45,60,56']);
   expect(salts.size).toBe(1);
-  const { said } = await runClass(top, { download: 'submissions/late', labs: ['lab3'] });
+  const { said } = await runClass(top, { download: 'submissions/lab3-late', labs: ['lab3'] });
   expect(said).toContain('An earlier run used --late 20%; this run uses no --late.');
 });
 

@@ -123,10 +123,14 @@ test.each([',ada,five more points', 'ada.zip,ada,+5 for the report'])(
   },
 );
 
-test('a row that a shared file came with needs review once if it matches nothing', async () => {
-  const { top, run } = await startTerm('Canvas', { 'term.csv': `${HEADER}\nadda,-` });
-  const first = await run({ decisions: `${top}/term.csv` });
-  expect([first.code, (await run()).code]).toEqual([1, 0]);
+test("a shared file's rows for other tables need no review", async () => {
+  const { top, run } = await startTerm('Canvas');
+  writeFiles(top, { 'term.csv': `${HEADER}\nadda,-\nzed,cy\n,ada,why,MapReduce,,+1` });
+  expect(await run({ decisions: `${top}/term.csv` })).toMatchObject({
+    code: 0,
+    cells: ['7,,', ',,'],
+    said: expect.stringMatching(/match nothing in the download:\s+Line 2.*"adda"/),
+  });
 });
 
 test('a number or date under an unknown header needs review once', async () => {
@@ -139,25 +143,18 @@ test('a number or date under an unknown header needs review once', async () => {
   expect(codes).toEqual([0, 1, 0]);
 });
 
-test("a shared file's new row needs review once, unless a run added it", async () => {
-  const { top, run } = await startTerm('Canvas');
-  const codes = [];
-  for (const row of ['zed,cy,Not on the roster.', 'adda,-', 'adda,-']) {
-    writeFiles(top, { 'term.csv': `${HEADER}\n${row}` });
-    codes.push((await run({ decisions: `${top}/term.csv` })).code);
-  }
-  expect(codes).toEqual([0, 1, 0]);
-});
-
-test('a submission time that the platform contradicts needs review', async () => {
+test.each([
+  ['2026-03-04 10:00', '50%', 1],
+  ['2026-03-05 10:00', '10%/day', 1],
+  ['2026-03-05 10:00', '50%', 0],
+  ['2026-03-06 10:00', '10%/day', 0],
+])('a submission time of %s that the platform overrides, with --late %s, exits with %i', async (time, late, code) => {
   const { run, decide } = await startTerm('Blackboard', {
     'bb/Lab 1_cy_attempt_2026-03-06-10-00-00_a.zip': work(4),
   });
-  decide(',cy,by mail,lab1,,,2026-03-04 10:00');
-  expect(await run({ download: 'bb' })).toMatchObject({
-    code: 1,
-    said: expect.stringContaining('takes priority'),
-  });
+  decide(`,cy,by mail,lab1,,,${time}`);
+  const result = await run({ download: 'bb', due: '2026-03-04', late });
+  expect([result.code, result.said.includes('takes priority')]).toEqual([code, code === 1]);
 });
 
 test('make-up work on Canvas questions the deadline only once', async () => {

@@ -1,0 +1,179 @@
+/**
+ * Finds out whether the instructor has replaced the table with a backup, and if so, which ledger
+ * goes with it. A backup that was renamed leaves its ledger behind, which identifies it even if the
+ * table has been edited since. A copy can be identified only by its cells.
+ */
+import fs from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import { UsageError } from '../../engine/base/usage-error.ts';
+import { isSameCell, readNumber } from '../tables/cells.ts';
+import type { ClassFiles } from '../tables/class-files.ts';
+import { hasSameFacts, listBackups, type BackupFiles } from './backups.ts';
+import { parseLedger, readBytes } from './ledger-file.ts';
+import { digestOf, type Ledger } from './ledger.ts';
+import { readEdits } from './read-edits.ts';
+
+export type Restore =
+  /** The table is a backup, so the run continues from that backup's ledger. */
+  | {
+      readonly kind: 'table';
+      readonly backup: string;
+      readonly wasRenamed: boolean;
+      /** The ledger of the runs that are undone. */
+      readonly undone: Ledger | undefined;
+      /** The table's digest, if the backups of several different ledgers have that table. */
+      readonly sharedDigest: string | undefined;
+    }
+  /** The instructor replaced the ledger, and `editCount` cells of the table differ from it. */
+  | { readonly kind: 'ledger'; readonly editCount: number }
+  /** The table may be an edited copy of the backup with this digest. Its cells count as edits. */
+  | { readonly kind: 'similar'; readonly digest: string }
+  /** The table is a backup that has no ledger. Its cells count as edits. */
+  | { readonly kind: 'no ledger'; readonly backup: string };
+
+type Comparison = {
+  readonly ledger: Ledger;
+  /** The ledger, with the table's differences recorded as edits. */
+  readonly edited: Ledger;
+  /** The number of cells, rows and columns that differ, or Infinity if they can't be compared. */
+  readonly distance: number;
+};
+
+type Candidate = Comparison & { readonly backup: BackupFiles; readonly isMissing: boolean };
+
+function compare(ledger: Ledger, bytes: Buffer, encoding: string | undefined): Comparison {
+  if (ledger.tableDigest === digestOf(bytes)) return { ledger, edited: ledger, distance: 0 };
+  const edited = structuredClone(ledger);
+  const oldRows = edited.students.map(({ savedRow }) => savedRow);
+  try {
+    if (!readEdits(edited, bytes, encoding)) return { ledger, edited, distance: Infinity };
+  } catch (error) {
+    if (error instanceof UsageError) return { ledger, edited, distance: Infinity };
+    throw error;
+  }
+  const shared = edited.columnKeys.filter((key) => ledger.columnKeys.includes(key));
+  const identifying = new Set([...ledger.layout.ids, ...ledger.layout.name]);
+  const keys = shared.filter((key) => !identifying.has(key));
+  let distance = ledger.columnKeys.length + edited.columnKeys.length - 2 * shared.length;
+  for (const [i, { savedRow }] of edited.students.entries()) {
+    const old = oldRows[i];
+    // `readEdits` replaces the saved row of every student who is still in the table.
+    if (!old || old === savedRow) distance += Math.min(1, Object.keys(savedRow).length);
+    else distance += keys.filter((key) => !isSameCell(old[key], savedRow[key])).length;
+  }
+  return { ledger, edited, distance };
+}
+
+/** Lists the distinct backups, the closest to the table first. */
+function listCandidates(
+  backups: readonly BackupFiles[],
+  bytes: Buffer,
+  encoding: string | undefined,
+): Candidate[] {
+  const all = backups.flatMap((backup) => {
+    const ledger = parseLedger(backup.ledger);
+    const isMissing = !fs.existsSync(backup.table);
+    return ledger ? { ...compare(ledger, bytes, encoding), backup, isMissing } : [];
+  });
+  // A crash while the backups were being renumbered can leave a second copy of a ledger.
+  const isLeftover = ({ isMissing, ledger }: Candidate): boolean =>
+    isMissing && all.some((other) => !other.isMissing && isDeepStrictEqual(other.ledger, ledger));
+  const digest = digestOf(bytes);
+  const isExact = ({ ledger }: Candidate): number => Number(ledger.tableDigest === digest);
+  return all
+    .filter((candidate) => candidate.distance < Infinity && !isLeftover(candidate))
+    .toSorted(
+      (a, b) =>
+        a.distance - b.distance ||
+        Number(b.isMissing) - Number(a.isMissing) ||
+        isExact(b) - isExact(a),
+    );
+}
+
+/**
+ * The undone runs' scores may have been imported. Remembers them, so that they aren't mistaken for
+ * manual grades when an export shows them.
+ */
+function keepUndoneScores(ledger: Ledger, undone: Ledger): void {
+  const hasSameOwners = isDeepStrictEqual(ledger.hiddenItems ?? {}, undone.hiddenItems ?? {});
+  const records = new Map(
+    ledger.students.map((record) => [`${record.number} ${record.id}`, record]),
+  );
+  for (const { number, id, writtenScores, suspendedScores = {} } of undone.students) {
+    const record = records.get(`${number} ${id}`);
+    if (!record) continue;
+    for (const [key, scores] of Object.entries({ ...suspendedScores, ...writtenScores })) {
+      const known = record.writtenScores[key] ?? record.suspendedScores?.[key] ?? [];
+      const added = scores.filter(
+        (score) => !known.includes(score) && score !== readNumber(record.rosterRow[key]),
+      );
+      if (added.length === 0) continue;
+      record.undoneScores = [...new Set([...(record.undoneScores ?? []), ...added])];
+      // As the oldest scores, they're forgotten once an export shows any of the others.
+      if (hasSameOwners && key in writtenScores) record.writtenScores[key] = [...added, ...known];
+    }
+  }
+}
+
+/** Returns a backup's ledger for use as the table's, unless the table had none at the time. */
+const adopt = (ledger: Ledger): Ledger | undefined =>
+  ledger.backupOf === 'table' ? undefined : { ...ledger, backupOf: undefined };
+
+/**
+ * Chooses the ledger that goes with the table. It doesn't write any files.
+ * @param saved the ledger next to the table
+ * @param encoding the roster's encoding
+ * @throws UsageError
+ */
+export function findRestore(
+  files: ClassFiles,
+  saved: Ledger | undefined,
+  encoding: string | undefined,
+): { ledger: Ledger | undefined; restore?: Restore } {
+  const bytes = readBytes(files.table);
+  const current = saved && bytes?.some(Boolean) ? compare(saved, bytes, encoding) : undefined;
+  const backups = listBackups(files.table);
+  const findLoneTable = (digest: string): string | undefined =>
+    backups.find(
+      ({ table, ledger }) => !fs.existsSync(ledger) && digestOf(fs.readFileSync(table)) === digest,
+    )?.table;
+  if (saved?.backupOf) {
+    const editCount = current?.distance ?? 0;
+    const left = editCount > 0 && findLoneTable(saved.tableDigest);
+    if (!left) return { ledger: adopt(saved), restore: { kind: 'ledger', editCount } };
+    throw new UsageError(
+      `You restored a backup's ledger, but not its table. Rename ${left} to ${files.table} too.`,
+    );
+  }
+  const missingCount = backups.filter(({ table }) => !fs.existsSync(table)).length;
+  if (!bytes?.some(Boolean) || (current?.distance === 0 && missingCount === 0))
+    return { ledger: saved };
+  // Without a ledger, there's nothing to compare an edited table with.
+  const distance = current?.distance ?? 0;
+  const closer = listCandidates(backups, bytes, encoding).filter(
+    (candidate) =>
+      (candidate.distance < distance ||
+        // Several missing tables have probably been deleted, not renamed.
+        (candidate.distance === distance && candidate.isMissing && missingCount === 1)) &&
+      // A run that crashed right after its backup has left nothing to undo.
+      !(current && hasSameFacts(candidate.edited, current.edited)),
+  );
+  const renamed = missingCount === 1 ? closer.find(({ isMissing }) => isMissing) : undefined;
+  const [closest] = closer;
+  // If a backup was renamed and a different one was then copied over it, the copy is exact.
+  const best = closest?.distance === 0 ? closest : (renamed ?? closest);
+  const lone = distance > 0 && best?.distance !== 0 && findLoneTable(digestOf(bytes));
+  if (lone) return { ledger: saved, restore: { kind: 'no ledger', backup: lone } };
+  if (!best) return { ledger: saved };
+  const { backup, isMissing: wasRenamed } = best;
+  const digest = best.ledger.tableDigest;
+  if (best.distance > 0 && !wasRenamed)
+    return { ledger: saved, restore: { kind: 'similar', digest } };
+  const isRival = ({ ledger }: Candidate): boolean =>
+    ledger.tableDigest === digest && !hasSameFacts(ledger, best.ledger);
+  const sharedDigest = !wasRenamed && closer.some(isRival) ? digest : undefined;
+  const ledger = adopt(best.ledger);
+  if (ledger && saved) keepUndoneScores(ledger, saved);
+  const restore = { backup: backup.table, wasRenamed, undone: saved, sharedDigest };
+  return { ledger, restore: { kind: 'table', ...restore } };
+}

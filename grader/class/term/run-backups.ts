@@ -1,0 +1,100 @@
+/** Decides when a run of `npm run class` backs up the table and its ledger. */
+import {
+  addBackup,
+  BACKUP_COUNT,
+  findBackupTable,
+  hasSameFacts,
+  rebuildState,
+  removeLeftovers,
+  saveUndone,
+  type TableState,
+} from './backups.ts';
+import { writeWithLedger } from './ledger-file.ts';
+import { digestOf, type Ledger } from './ledger.ts';
+import type { GradingSession } from './open-session.ts';
+
+/** Hashes a run's assignments, flags and submissions. */
+function identifyRun({ columns, ledger }: GradingSession): string {
+  const entries = ledger.entries.filter(({ lastRun }) => lastRun === ledger.runCount);
+  const items = columns.map(({ name, key, version }) => [name, key, version, ledger.flags?.[name]]);
+  return digestOf(JSON.stringify([items, entries.map(({ number }) => number)]));
+}
+
+export class RunBackups {
+  /** Messages about older backups. */
+  readonly notes: string[] = [];
+  readonly #session: GradingSession;
+  readonly #runId: string;
+  /** The state before this run, until it has been backed up. */
+  #start: TableState | undefined;
+  /** The state after an edit during this run, until it has been backed up. */
+  #edited: TableState | undefined;
+  #count = 0;
+  #isPrepared = false;
+
+  constructor(session: GradingSession) {
+    const { oldLedger, bytes, restore } = session;
+    this.#session = session;
+    this.#runId = identifyRun(session);
+    if (!oldLedger) return;
+    const ledger = { ...oldLedger, unfinishedRun: undefined };
+    // A resumed run shares the backup of the interrupted one, so that they are undone together.
+    const isResumed =
+      oldLedger.unfinishedRun === this.#runId && oldLedger.tableDigest === digestOf(bytes ?? '');
+    if (isResumed && !restore) this.#count = 1;
+    else if (bytes?.some(Boolean)) this.#start = { bytes, ledger };
+    else if (ledger.backupOf === 'ledger') this.#start = rebuildState(ledger);
+  }
+
+  /** The paths of this run's backups. The first one undoes the run. */
+  get paths(): string[] {
+    const { table } = this.#session.files;
+    return Array.from({ length: this.#count }, (_, i) => findBackupTable(table, i)).toReversed();
+  }
+
+  /** The value that the ledger records until this run has finished. */
+  get unfinishedRun(): string | undefined {
+    return this.#count > 0 ? this.#runId : undefined;
+  }
+
+  /** Call when the instructor has edited the table during the run. */
+  noteEdit(bytes: Buffer, ledger: Ledger): void {
+    if (bytes.some(Boolean)) this.#edited = { bytes, ledger: structuredClone(ledger) };
+  }
+
+  /** Saves a restored ledger as the table's own, before its backup can be renumbered or removed. */
+  #prepare(): void {
+    const { files, restore } = this.#session;
+    if (restore?.kind === 'table' && this.#start) {
+      const { ledger, bytes } = this.#start;
+      writeWithLedger(files, { ...ledger, backupOf: undefined }, bytes);
+      if (restore.undone) saveUndone(files.table, restore.undone);
+    }
+    removeLeftovers(files.table);
+    this.#isPrepared = true;
+  }
+
+  #add(state: TableState): void {
+    const { files, restore } = this.#session;
+    // Keep this run's first backup, and any backup that it asks the instructor about.
+    const isAsked =
+      restore?.kind === 'similar' || (restore?.kind === 'table' && restore.sharedDigest);
+    this.notes.push(
+      ...addBackup(files.table, state, BACKUP_COUNT + this.#count + (isAsked ? 1 : 0)),
+    );
+    this.#count++;
+  }
+
+  /** Call before each write. Makes a backup if the write changes anything. @throws UsageError */
+  beforeWrite(ledger: Ledger, isTableChanged: boolean): void {
+    if (!this.#isPrepared) this.#prepare();
+    if (this.#start && (isTableChanged || !hasSameFacts(this.#start.ledger, ledger))) {
+      this.#add(this.#start);
+      this.#start = undefined;
+    }
+    if (this.#edited && isTableChanged) {
+      this.#add(this.#edited);
+      this.#edited = undefined;
+    }
+  }
+}

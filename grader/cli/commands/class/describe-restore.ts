@@ -1,0 +1,85 @@
+/** Tells the instructor what a run made of a restored backup. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { formatCount } from '../../../formats/text/format-count.ts';
+import { isSameCell } from '../../../class/tables/cells.ts';
+import { isPlaceholder } from '../../../class/tables/statuses.ts';
+import { listBackups, nameUndone } from '../../../class/term/backups.ts';
+import { digestOf, type Ledger } from '../../../class/term/ledger.ts';
+import type { GradingSession } from '../../../class/term/open-session.ts';
+
+/** Says that the restore was noticed. Printed before grading. */
+export function describeRestore({ restore, files }: GradingSession): string[] {
+  if (!restore || restore.kind === 'similar') return [];
+  if (restore.kind === 'ledger')
+    return ['You restored a backup of the ledger, so the runs since that backup are undone.'];
+  const name = path.basename(restore.backup);
+  if (restore.kind === 'no ledger')
+    return [
+      `! You restored ${name}, a backup without a ledger. No run is undone, and the cells that ` +
+        'differ from the latest table now count as manual grades.',
+    ];
+  const { wasRenamed, undone } = restore;
+  return [
+    `You restored ${name}, so the runs since that backup are undone.` +
+      (undone ? ` To get them back, restore ${path.basename(nameUndone(files.table).table)}.` : ''),
+    ...(wasRenamed
+      ? []
+      : [
+          '  If you only typed the earlier grades into the table, set them in the decisions file ' +
+            'instead, with points such as "to 68".',
+        ]),
+    ...(undone?.reportsPath === undefined
+      ? []
+      : ['  To correct the reports of the undone runs, grade their labs again with --reports.']),
+  ];
+}
+
+/** Whether this run has put back every grade that the restore had replaced. */
+function isRedone({ before, ledger }: GradingSession, undone: Ledger): boolean {
+  const undoneRows = new Map(undone.students.map(({ number, savedRow }) => [number, savedRow]));
+  const keys = ledger.columnKeys.filter((key) => key !== ledger.remarksColumnKey);
+  const replaced = [...before.rows].flatMap(([{ number, savedRow }, { cells = {} }]) => {
+    const row = undoneRows.get(number) ?? {};
+    return keys
+      .filter((key) => !isPlaceholder(cells[key] ?? '') && !isSameCell(cells[key], row[key]))
+      .map((key) => isSameCell(savedRow[key], row[key]));
+  });
+  return replaced.length > 0 && replaced.every(Boolean);
+}
+
+/** Asks about a restore that can't be told from an edit, or from a different restore. */
+export function askAboutRestore(session: GradingSession): string[] {
+  const { restore, files } = session;
+  const name = path.basename(files.table);
+  // This run may have renumbered the backups.
+  const findNames = (digest: string): string[] =>
+    listBackups(files.table)
+      .filter(({ table }) => fs.existsSync(table) && digestOf(fs.readFileSync(table)) === digest)
+      .map(({ table }) => path.basename(table));
+  if (restore?.kind === 'similar')
+    return [
+      '? The table resembled a backup, but its differences from the latest run were kept as your ' +
+        `edits. If you meant to undo a run, don't import the table. Rename ` +
+        `${findNames(restore.digest)[0]} to ${name}, and rerun the command.`,
+    ];
+  if (restore?.kind === 'ledger' && restore.editCount > 0)
+    return [
+      `? The table had ${formatCount(restore.editCount, 'difference')} from the restored ledger, ` +
+        "which were kept as your edits. If you didn't make them, don't import the table. Restore " +
+        "that backup's table too, and rerun the command.",
+    ];
+  if (restore?.kind !== 'table') return [];
+  if (restore.sharedDigest !== undefined)
+    return [
+      `? ${findNames(restore.sharedDigest).join(' and ')} have the same table but different ` +
+        `ledgers, and this run used the newest. To use an older one, rename it to ${name}, and ` +
+        'rerun the command.',
+    ];
+  return !restore.wasRenamed && restore.undone && isRedone(session, restore.undone)
+    ? [
+        '? This run brought back the grades that you had undone. If you want the earlier ones, ' +
+          'set them in the decisions file, or restore the backup again and correct the command.',
+      ]
+    : [];
+}
