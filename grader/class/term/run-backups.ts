@@ -39,9 +39,9 @@ export class RunBackups {
     if (!oldLedger) return;
     const ledger = { ...oldLedger, unfinishedRun: undefined };
     // A resumed run shares the backup of the interrupted one, so that they are undone together.
-    const isResumed =
-      oldLedger.unfinishedRun === this.#runId && oldLedger.tableDigest === digestOf(bytes ?? '');
-    if (isResumed && !restore) this.#count = 1;
+    const { unfinishedRun, tableDigest } = oldLedger;
+    if (unfinishedRun?.id === this.#runId && tableDigest === digestOf(bytes ?? '') && !restore)
+      this.#count = unfinishedRun.backupCount;
     else if (bytes?.some(Boolean)) this.#start = { bytes, ledger };
     else if (ledger.backupOf === 'ledger') this.#start = rebuildState(ledger);
   }
@@ -53,8 +53,8 @@ export class RunBackups {
   }
 
   /** The value that the ledger records until this run has finished. */
-  get unfinishedRun(): string | undefined {
-    return this.#count > 0 ? this.#runId : undefined;
+  get unfinishedRun(): Ledger['unfinishedRun'] {
+    return this.#start ? undefined : { id: this.#runId, backupCount: this.#count };
   }
 
   /** Call when the instructor has edited the table during the run. */

@@ -5,7 +5,7 @@ import { formatCount } from '../../../formats/text/format-count.ts';
 import { isSameCell } from '../../../class/tables/cells.ts';
 import { isPlaceholder } from '../../../class/tables/statuses.ts';
 import { listBackups, nameUndone } from '../../../class/term/backups.ts';
-import { digestOf, type Ledger } from '../../../class/term/ledger.ts';
+import { digestOf, type Ledger, type StudentRecord } from '../../../class/term/ledger.ts';
 import type { GradingSession } from '../../../class/term/open-session.ts';
 
 /** Says that the restore was noticed. Printed before grading. */
@@ -35,15 +35,24 @@ export function describeRestore({ restore, files }: GradingSession): string[] {
   ];
 }
 
-/** Whether this run has put back every grade that the restore had replaced. */
+/** Whether this run has put back every grade that the restore had replaced, for the same reasons. */
 function isRedone({ before, ledger }: GradingSession, undone: Ledger): boolean {
-  const undoneRows = new Map(undone.students.map(({ number, savedRow }) => [number, savedRow]));
+  const undoneRecords = new Map(undone.students.map((record) => [record.number, record]));
   const keys = ledger.columnKeys.filter((key) => key !== ledger.remarksColumnKey);
-  const replaced = [...before.rows].flatMap(([{ number, savedRow }, { cells = {} }]) => {
-    const row = undoneRows.get(number) ?? {};
+  const explain = ({ grades }: StudentRecord, key: string): string =>
+    grades.flatMap(({ columnKey, remarks }) => (columnKey === key ? remarks : [])).join();
+  const replaced = [...before.rows].flatMap(([record, { cells = {} }]) => {
+    const old = undoneRecords.get(record.number);
+    if (!old) return [];
     return keys
-      .filter((key) => !isPlaceholder(cells[key] ?? '') && !isSameCell(cells[key], row[key]))
-      .map((key) => isSameCell(savedRow[key], row[key]));
+      .filter(
+        (key) => !isPlaceholder(cells[key] ?? '') && !isSameCell(cells[key], old.savedRow[key]),
+      )
+      .map(
+        (key) =>
+          isSameCell(record.savedRow[key], old.savedRow[key]) &&
+          explain(record, key) === explain(old, key),
+      );
   });
   return replaced.length > 0 && replaced.every(Boolean);
 }

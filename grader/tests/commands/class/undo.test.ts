@@ -72,12 +72,15 @@ test('a run that changes nothing makes no backup, whichever lab came last', asyn
   expect(listBackups()).toEqual(['grades.before.csv']);
 });
 
-test.each(['rename', 'copy both'])('%s undoes a run that changed only the ledger', async (method) => {
-  const { grade, restore } = await start();
-  await grade(5, 7);
-  restore[method]();
-  expect(await grade(2, 8)).toMatchObject(undone('8,,'));
-});
+test.each(['rename', 'copy both'])(
+  '%s undoes a run that changed only the ledger',
+  async (method) => {
+    const { grade, restore } = await start();
+    await grade(5, 7);
+    restore[method]();
+    expect(await grade(2, 8)).toMatchObject(undone('8,,'));
+  },
+);
 
 test('a copy of a table that two backups share needs review', async () => {
   const { grade, restore } = await start();
@@ -126,12 +129,20 @@ test('typing the earlier grade back needs review if the run replaces it', async 
   expect(await grade(2)).toMatchObject(asked('brought back the grades'));
 });
 
+test('a copy needs no review if its grade returns for a different reason', async () => {
+  const { grade, restore, decide } = await start();
+  await grade(2, 9);
+  restore.copy();
+  decide(',ada,why,lab1,,+2');
+  expect(await grade(1)).toMatchObject(undone('9,,'));
+});
+
 test('a ledger that is restored without its table is noticed', async () => {
   const { grade, at } = await start();
   await grade(2, 9);
   fs.copyFileSync(at('before.ledger.json'), at('ledger.json'));
   expect(await grade(1)).toMatchObject(asked("that backup's table too"));
-  fs.renameSync(at('before-2.ledger.json'), at('ledger.json'));
+  fs.renameSync(at('before.ledger.json'), at('ledger.json'));
   await expect(grade(1)).rejects.toThrow('but not its table');
 });
 
@@ -180,17 +191,26 @@ test('an undone score that turns up in a later export needs review', async () =>
   expect(await grade(1)).toMatchObject(asked('block 1 score'));
 });
 
+async function interrupt(tasks, onEnd): Promise<void> {
+  await readScores(tasks.slice(0, 1), onEnd);
+  throw new Error('interrupted');
+}
+
 test('an interrupted run and its resumption are undone together', async () => {
   const { top, run, grade, restore, listBackups } = await start();
   writeFiles(top, { ...upload(2, 9), ...upload(2, 5, 'bo') });
-  const interrupt = async (tasks, onEnd) => {
-    await readScores(tasks.slice(0, 1), onEnd);
-    throw new Error('interrupted');
-  };
   await expect(run({ download: 'day2', runTasks: interrupt })).rejects.toThrow('interrupted');
   expect([(await grade(2)).cells[0], listBackups()]).toEqual(['9,5,', ['grades.before.csv']]);
   restore.rename();
   expect(await grade(1)).toMatchObject(undone('7,,'));
+});
+
+test('a first run has no backup, even if it was resumed', async () => {
+  const { top, run } = await start();
+  writeFiles(top, upload(1, 5, 'bo'));
+  const flags = { download: 'day1', out: `${top}/new.csv`, column: 'Lab 1' };
+  await expect(run({ ...flags, runTasks: interrupt })).rejects.toThrow('interrupted');
+  expect((await run(flags)).said).not.toContain('was saved as');
 });
 
 test('a run that stops with an error leaves a restore for the next one', async () => {
@@ -250,7 +270,10 @@ test.each([false, true])('a crash leaves matching pairs (after a restore: %s)', 
     const original = fs[method];
     vi.spyOn(fs, method).mockImplementation((...args) => {
       const names = fs.readdirSync(top).filter((name) => /^grades\.(?!lock|.*\.part$)/.test(name));
-      const files = names.map((name): [string, Buffer] => [name, fs.readFileSync(`${top}/${name}`)]);
+      const files = names.map((name): [string, Buffer] => [
+        name,
+        fs.readFileSync(`${top}/${name}`),
+      ]);
       states.set(files.map(([name, bytes]) => name + digestOf(bytes)).join(), files);
       return original(...args);
     });

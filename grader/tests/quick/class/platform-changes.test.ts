@@ -2,7 +2,14 @@
 import { expect, test } from 'vitest';
 import { findSkeleton } from '../../../engine/loader/skeletons.ts';
 import { LAB2, startTerm } from '../../support/class/start-term.ts';
-import { CLIENT, makeFolder, runClass, work, writeFiles, zip } from '../../support/class/try-class.ts';
+import {
+  CLIENT,
+  makeFolder,
+  runClass,
+  work,
+  writeFiles,
+  zip,
+} from '../../support/class/try-class.ts';
 
 test.each([
   ['6.00', 0],

@@ -148,14 +148,17 @@ test.each([
   ['2026-03-05 10:00', '10%/day', 1],
   ['2026-03-05 10:00', '50%', 0],
   ['2026-03-06 10:00', '10%/day', 0],
-])('a submission time of %s that the platform overrides, with --late %s, exits with %i', async (time, late, code) => {
-  const { run, decide } = await startTerm('Blackboard', {
-    'bb/Lab 1_cy_attempt_2026-03-06-10-00-00_a.zip': work(4),
-  });
-  decide(`,cy,by mail,lab1,,,${time}`);
-  const result = await run({ download: 'bb', due: '2026-03-04', late });
-  expect([result.code, result.said.includes('takes priority')]).toEqual([code, code === 1]);
-});
+])(
+  'a submission time of %s that the platform overrides, with --late %s, exits with %i',
+  async (time, late, code) => {
+    const { run, decide } = await startTerm('Blackboard', {
+      'bb/Lab 1_cy_attempt_2026-03-06-10-00-00_a.zip': work(4),
+    });
+    decide(`,cy,by mail,lab1,,,${time}`);
+    const result = await run({ download: 'bb', due: '2026-03-04', late });
+    expect([result.code, result.said.includes('takes priority')]).toEqual([code, code === 1]);
+  },
+);
 
 test('make-up work on Canvas questions the deadline only once', async () => {
   const { run, decide } = await startTerm('Canvas');
