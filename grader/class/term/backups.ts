@@ -59,8 +59,18 @@ export const listBackups = (table: string): BackupFiles[] =>
 
 /** The fields that can change in a run that has learned nothing about any submission or grade. */
 const INCIDENTAL_FIELDS: ReadonlySet<string> = new Set([
-  ...['runCount', 'lastRun', 'modified', 'others', 'headings', 'tableDigest', 'reportsPath'],
-  ...['aliases', 'backupOf', 'unfinishedRun', 'writtenScores', 'undoneScores'],
+  'runCount',
+  'lastRun',
+  'modified',
+  'others',
+  'headings',
+  'tableDigest',
+  'reportsPath',
+  'aliases',
+  'backupOf',
+  'unfinishedRun',
+  'writtenScores',
+  'undoneScores',
 ]);
 
 function listFacts(ledger: Ledger): unknown {

@@ -115,6 +115,12 @@ function keepUndoneScores(ledger: Ledger, undone: Ledger): void {
   }
 }
 
+/** Finds the backup that has a table with this digest, but no ledger. */
+const findLoneTable = (backups: readonly BackupFiles[], digest: string): string | undefined =>
+  backups.find(
+    ({ table, ledger }) => !fs.existsSync(ledger) && digestOf(fs.readFileSync(table)) === digest,
+  )?.table;
+
 /** Returns a backup's ledger for use as the table's, unless the table had none at the time. */
 const adopt = (ledger: Ledger): Ledger | undefined =>
   ledger.backupOf === 'table' ? undefined : { ...ledger, backupOf: undefined };
@@ -133,13 +139,9 @@ export function findRestore(
   const bytes = readBytes(files.table);
   const current = saved && bytes?.some(Boolean) ? compare(saved, bytes, encoding) : undefined;
   const backups = listBackups(files.table);
-  const findLoneTable = (digest: string): string | undefined =>
-    backups.find(
-      ({ table, ledger }) => !fs.existsSync(ledger) && digestOf(fs.readFileSync(table)) === digest,
-    )?.table;
   if (saved?.backupOf) {
     const editCount = current?.distance ?? 0;
-    const left = editCount > 0 && findLoneTable(saved.tableDigest);
+    const left = editCount > 0 && findLoneTable(backups, saved.tableDigest);
     if (!left) return { ledger: adopt(saved), restore: { kind: 'ledger', editCount } };
     throw new UsageError(
       `You restored a backup's ledger, but not its table. Rename ${left} to ${files.table} too.`,
@@ -162,7 +164,7 @@ export function findRestore(
   const [closest] = closer;
   // If a backup was renamed and a different one was then copied over it, the copy is exact.
   const best = closest?.distance === 0 ? closest : (renamed ?? closest);
-  const lone = distance > 0 && best?.distance !== 0 && findLoneTable(digestOf(bytes));
+  const lone = distance > 0 && best?.distance !== 0 && findLoneTable(backups, digestOf(bytes));
   if (lone) return { ledger: saved, restore: { kind: 'no ledger', backup: lone } };
   if (!best) return { ledger: saved };
   const { backup, isMissing: wasRenamed } = best;

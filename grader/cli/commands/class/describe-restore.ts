@@ -35,7 +35,7 @@ export function describeRestore({ restore, files }: GradingSession): string[] {
   ];
 }
 
-/** Whether this run has put back every grade that the restore had replaced, for the same reasons. */
+/** Whether this run has put back every grade that the restore replaced, for the same reasons. */
 function isRedone({ before, ledger }: GradingSession, undone: Ledger): boolean {
   const undoneRecords = new Map(undone.students.map((record) => [record.number, record]));
   const keys = ledger.columnKeys.filter((key) => key !== ledger.remarksColumnKey);

@@ -217,7 +217,9 @@ test('a run that stops with an error leaves a restore for the next one', async (
   const { run, grade, restore } = await start();
   await grade(2, 9);
   restore.rename();
-  await expect(run({ download: 'day1', column: 'No such column' })).rejects.toThrow();
+  await expect(run({ download: 'day1', column: 'No such column' })).rejects.toThrow(
+    'No such column',
+  );
   expect(await grade(1)).toMatchObject(undone('7,,'));
 });
 
