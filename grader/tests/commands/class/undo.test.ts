@@ -299,3 +299,13 @@ test.each([false, true])('a crash leaves matching pairs (after a restore: %s)', 
     expect(scores).toEqual(isUndo ? [30, 50, 40, 20, 7] : [60, 50, 40, 30, 20]);
   }
 });
+
+test("a run that only rebuilds a deleted table doesn't suggest starting over", async () => {
+  const { at, grade, importTable } = await start();
+  importTable();
+  await grade(2, 9);
+  fs.rmSync(at('csv'));
+  const { cells, said } = await grade(2);
+  expect(cells[0]).toBe('9,,');
+  expect(said).not.toContain('To undo this run, delete');
+});
