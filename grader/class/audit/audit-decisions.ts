@@ -29,7 +29,7 @@ export type DecisionInputs = {
   readonly items: readonly GradeItem[];
   readonly grades: ClassGrades;
   readonly decisions: Decisions;
-  /** The table's own decisions file, if this run uses a different one. */
+  /** A file that this run doesn't use, although its name suggests that it's the table's. */
   readonly unread: Decisions | undefined;
   readonly hasTypedDecisions: boolean;
 };

@@ -10,7 +10,7 @@ import { isSameCell, readNumber } from '../tables/cells.ts';
 import type { ClassFiles } from '../tables/class-files.ts';
 import { hasSameFacts, listBackups, type BackupFiles } from './backups.ts';
 import { parseLedger, readBytes } from './ledger-file.ts';
-import { digestOf, type Ledger } from './ledger.ts';
+import { digestOf, type Ledger, type StudentRecord } from './ledger.ts';
 import { readEdits } from './read-edits.ts';
 
 export type Restore =
@@ -41,6 +41,13 @@ type Comparison = {
 
 type Candidate = Comparison & { readonly backup: BackupFiles; readonly isMissing: boolean };
 
+/** Whether a manual grade was cleared to get the score instead, which is no sign of a restore. */
+const wasUnblocked = ({ savedRow, grades }: StudentRecord, key: string, old = ''): boolean =>
+  !savedRow[key] &&
+  grades.some(
+    ({ columnKey, score }) => columnKey === key && score !== undefined && score !== readNumber(old),
+  );
+
 function compare(ledger: Ledger, bytes: Buffer, encoding: string | undefined): Comparison {
   if (ledger.tableDigest === digestOf(bytes)) return { ledger, edited: ledger, distance: 0 };
   const edited = structuredClone(ledger);
@@ -55,11 +62,15 @@ function compare(ledger: Ledger, bytes: Buffer, encoding: string | undefined): C
   const identifying = new Set([...ledger.layout.ids, ...ledger.layout.name]);
   const keys = shared.filter((key) => !identifying.has(key));
   let distance = ledger.columnKeys.length + edited.columnKeys.length - 2 * shared.length;
-  for (const [i, { savedRow }] of edited.students.entries()) {
+  for (const [i, record] of edited.students.entries()) {
+    const { savedRow } = record;
     const old = oldRows[i];
     // `readEdits` replaces the saved row of every student who is still in the table.
     if (!old || old === savedRow) distance += Math.min(1, Object.keys(savedRow).length);
-    else distance += keys.filter((key) => !isSameCell(old[key], savedRow[key])).length;
+    else
+      distance += keys.filter(
+        (key) => !isSameCell(old[key], savedRow[key]) && !wasUnblocked(record, key, old[key]),
+      ).length;
   }
   return { ledger, edited, distance };
 }
@@ -169,7 +180,9 @@ export function findRestore(
   if (!best) return { ledger: saved };
   const { backup, isMissing: wasRenamed } = best;
   const digest = best.ledger.tableDigest;
-  if (best.distance > 0 && !wasRenamed)
+  // If a table was resaved and has one changed cell, someone has probably typed that value.
+  const isTyped = distance === 1 && digest !== digestOf(bytes);
+  if (!wasRenamed && (best.distance > 0 || isTyped))
     return { ledger: saved, restore: { kind: 'similar', digest } };
   const isRival = ({ ledger }: Candidate): boolean =>
     ledger.tableDigest === digest && !hasSameFacts(ledger, best.ledger);

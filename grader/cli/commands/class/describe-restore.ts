@@ -20,9 +20,12 @@ export function describeRestore({ restore, files }: GradingSession): string[] {
         'differ from the latest table now count as manual grades.',
     ];
   const { wasRenamed, undone } = restore;
+  const undoneTable = nameUndone(files.table).table;
   return [
-    `You restored ${name}, so the runs since that backup are undone.` +
-      (undone ? ` To get them back, restore ${path.basename(nameUndone(files.table).table)}.` : ''),
+    restore.backup === undoneTable
+      ? `You restored ${name}, which reverses your last restore.`
+      : `You restored ${name}, so the runs since that backup are undone.` +
+        (undone ? ` To get them back, restore ${path.basename(undoneTable)}.` : ''),
     ...(wasRenamed
       ? []
       : [

@@ -46,7 +46,8 @@ const undone = (cells: string, code = 0) => ({
 const asked = (words: string) => ({ code: 1, said: expect.stringContaining(words) });
 
 test.each(METHODS)('%s: a resaved backup undoes a run, which is said once', async (method) => {
-  const { grade, restore, rewrite } = await start();
+  const { top, grade, restore, rewrite } = await start();
+  writeFiles(top, upload(2, 5, 'bo'));
   expect((await grade(2, 9)).said).toContain('replace grades.csv by renaming grades.before.csv');
   restore[method]();
   rewrite((text) => `\uFEFF${text.replaceAll(',', ';').replace(';7;', ';7,00;')}`);
@@ -129,6 +130,31 @@ test('typing the earlier grade back needs review if the run replaces it', async 
   expect(await grade(2)).toMatchObject(asked('brought back the grades'));
 });
 
+test('an earlier grade that is typed in a spreadsheet program is kept', async () => {
+  const { grade, edit, rewrite } = await start();
+  await grade(2, 9);
+  edit('ada', '7');
+  rewrite((text) => `\uFEFF${text}`);
+  expect(await grade(2)).toMatchObject({ ...asked('kept as your edits'), cells: ['7,,', ',,'] });
+  expect(await grade(2)).toMatchObject({ code: 0, cells: ['7,,', ',,'] });
+});
+
+test("clearing a value that blocks a score isn't a restore, but renaming the backup is", async () => {
+  for (const [isRenamed, cells] of [
+    [false, '7,5,'],
+    [true, '7,,'],
+  ]) {
+    const { grade, lab, restore, at } = await start();
+    lab.cells['bo'] = '0';
+    expect(await grade(2, 5, 'bo')).toMatchObject(asked('block 1 score'));
+    delete lab.cells['bo'];
+    // The table with that cell cleared is exactly the backup.
+    if (isRenamed) restore.rename();
+    else fs.copyFileSync(at('before.csv'), at('csv'));
+    expect(await grade(1)).toMatchObject({ code: 0, cells: [cells, ',,'] });
+  }
+});
+
 test('a copy needs no review if its grade returns for a different reason', async () => {
   const { grade, restore, decide } = await start();
   await grade(2, 9);
@@ -152,7 +178,11 @@ test('an undo can be undone', async () => {
   restore.rename();
   await grade(1);
   restore.rename('undone');
-  expect(await grade(1)).toMatchObject(undone('9,,'));
+  expect(await grade(1)).toMatchObject({
+    code: 0,
+    cells: ['9,,', ',,'],
+    said: expect.stringContaining('which reverses your last restore'),
+  });
   expect((await grade(3, 4)).cells[0]).toBe('4,,');
 });
 

@@ -169,3 +169,16 @@ test('make-up work on Canvas questions the deadline only once', async () => {
     { code: 0, cells: ['7,,', ',,'] },
   ]);
 });
+
+test('the rows of lab1.decisions.csv need review if the table is lab1.xls', async () => {
+  const { top, run } = await startTerm('Blackboard');
+  writeFiles(top, { 'lab1.decisions.csv': `${HEADER}\n,ada,why,lab1,,+1\n` });
+  const grade = (table) => run({ out: `${top}/${table}`, column: 'Lab 1' });
+  expect(await grade('lab1.xls')).toMatchObject({
+    code: 1,
+    said: expect.stringContaining('lab1.xls.decisions.csv. Move the row there.'),
+  });
+  // Now the file belongs to a different table.
+  await grade('lab1.csv');
+  expect((await grade('lab1.xls')).code).toBe(0);
+});
