@@ -9,6 +9,7 @@ import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 import { allowMissingHelpers } from './grader/tools/vitest/allow-missing-helpers.ts';
 import { GENERATED_FILE_TESTS } from './grader/tools/vitest/generated-file-tests.ts';
 import { TEST_TIMEOUT } from './grader/tools/vitest/test-timeout.ts';
+import { useBundledKit } from './grader/tools/vitest/use-bundled-kit.ts';
 
 const inCourse = (file: string): string => path.join(import.meta.dirname, file);
 
@@ -108,5 +109,5 @@ function asksForCourseTests(): boolean {
 export default defineConfig(
   asksForCourseTests()
     ? { test: ALL_TESTS }
-    : { plugins: [allowMissingHelpers()], test: OPEN_TESTS },
+    : { plugins: [useBundledKit(), allowMissingHelpers()], test: OPEN_TESTS },
 );

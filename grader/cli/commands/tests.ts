@@ -1,42 +1,19 @@
 import path from 'node:path';
-import { readTarget } from '../args/targets.ts';
-import { packageFolder, ROOT, WORKSPACE } from '../../engine/paths.ts';
+import { ROOT, WORKSPACE } from '../../engine/paths.ts';
 import {
   listModifiedGivenFiles,
   listModifiedHarnessFiles,
   RESTORE_COMMAND,
 } from '../../engine/programs/provided-files.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
-import { nameTestedProgram } from '../../labs/tested-program.ts';
 import { readTree } from '../../tools/check/tree.ts';
 import {
   selectLabTests,
   selectSnapshotTests,
   TESTED_LABS_VARIABLE,
 } from '../../tools/vitest/select-tests.ts';
-import { findTypedEntry } from '../args/typed-entry.ts';
-import { runNodeScript, canonicalizePath } from '../terminal/run-node-script.ts';
+import { runNodeScript, VITEST } from '../terminal/run-node-script.ts';
 import type { CommandLine } from './declarations/index.ts';
-
-const VITEST = path.join(packageFolder('vitest'), 'vitest.mjs');
-const TESTED_PROGRAM_CONFIG = path.join(ROOT, 'grader/tools/vitest/tested-program.config.ts');
-
-/**
- * `npm run open lab1 [-- --ui]` runs a lab's open tests and any that the student added. For a part
- * (`lab1b`), it runs only the course's tests.
- */
-export async function openCommand({ words, flags }: CommandLine<'open'>): Promise<number> {
-  const { lab, part } = readTarget('open', words);
-  const typed = await findTypedEntry(lab, flags);
-  const entry = typed && path.join(canonicalizePath(path.dirname(typed)), path.basename(typed));
-  const options = [
-    ...(entry ? [`--config=${canonicalizePath(TESTED_PROGRAM_CONFIG)}`] : []),
-    // Without `--watch`, the UI exits after the tests if stdin isn't a terminal.
-    ...(flags.ui ? ['--ui', '--watch', '--open=false'] : ['run', '--reporter=verbose']),
-    `labs/${lab.folder}/${part ? `${part.id.toLowerCase()}-` : ''}`,
-  ];
-  return runNodeScript(VITEST, options, entry ? nameTestedProgram({ lab, entry }) : {});
-}
 
 /** Every project in vitest.config.ts except the student's open tests. */
 export const COURSE_TESTS = '--project=!labs';

@@ -1,6 +1,9 @@
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
-import { WORKSPACE } from '../../engine/paths.ts';
+import path from 'node:path';
+import { packageFolder, WORKSPACE } from '../../engine/paths.ts';
+
+export const VITEST = path.join(packageFolder('vitest'), 'vitest.mjs');
 
 /**
  * Returns a path with its on-disk capitalization. Windows treats `c:` and `C:` as the same drive,

@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config';
 import openTests from '../../../vitest.config.ts';
 import { findTestedProgram } from '../../labs/tested-program.ts';
 import { allowMissingHelpers } from './allow-missing-helpers.ts';
+import { useBundledKit } from './use-bundled-kit.ts';
 import { useTestedProgram } from './use-tested-program.ts';
 
 const tested = findTestedProgram();
@@ -11,6 +12,6 @@ const tested = findTestedProgram();
 export default defineConfig({
   ...openTests,
   plugins: tested
-    ? [useTestedProgram(tested), allowMissingHelpers(path.dirname(tested.entry))]
+    ? [useBundledKit(), useTestedProgram(tested), allowMissingHelpers(path.dirname(tested.entry))]
     : [],
 });

@@ -1,0 +1,26 @@
+import path from 'node:path';
+import { ROOT } from '../../engine/paths.ts';
+import { nameTestedProgram } from '../../labs/tested-program.ts';
+import { readTarget } from '../args/targets.ts';
+import { findTypedEntry } from '../args/typed-entry.ts';
+import { canonicalizePath, runNodeScript, VITEST } from '../terminal/run-node-script.ts';
+import type { CommandLine } from './declarations/index.ts';
+
+const TESTED_PROGRAM_CONFIG = path.join(ROOT, 'grader/tools/vitest/tested-program.config.ts');
+
+/**
+ * `npm run open lab1 [-- --ui]` runs a lab's open tests and any that the student added. For a part
+ * (`lab1b`), it runs only the course's tests.
+ */
+export async function openCommand({ words, flags }: CommandLine<'open'>): Promise<number> {
+  const { lab, part } = readTarget('open', words);
+  const typed = await findTypedEntry(lab, flags);
+  const entry = typed && path.join(canonicalizePath(path.dirname(typed)), path.basename(typed));
+  const options = [
+    ...(entry ? [`--config=${canonicalizePath(TESTED_PROGRAM_CONFIG)}`] : []),
+    // Without `--watch`, the UI exits after the tests if stdin isn't a terminal.
+    ...(flags.ui ? ['--ui', '--watch', '--open=false'] : ['run', '--reporter=verbose']),
+    `labs/${lab.folder}/${part ? `${part.id.toLowerCase()}-` : ''}`,
+  ];
+  return runNodeScript(VITEST, options, entry ? nameTestedProgram({ lab, entry }) : {});
+}

@@ -1,0 +1,53 @@
+import fs from 'node:fs';
+import inspector from 'node:inspector';
+import path from 'node:path';
+import type { Plugin } from 'vitest/config';
+import { openCourseBundle } from '../../engine/loader/course-bundle.mjs';
+import { ROOT } from '../../engine/roots.ts';
+
+const RUNNER = 'grader/tools/vitest/open-test-runner.ts';
+
+/** Lists the files through which a test reaches the course, relative to its root. */
+function listEntries(): string[] {
+  const manifest = fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8');
+  const { imports } = JSON.parse(manifest) as { readonly imports: Record<string, string> };
+  const aliased = Object.entries(imports).filter(([alias]) => /^#(harness|kit)/.test(alias));
+  return [RUNNER, ...aliased.map(([, file]) => path.posix.normalize(file))];
+}
+
+/** @returns undefined if bundling fails, for example because of a syntax error */
+async function openKitBundle(entries: readonly string[]): Promise<string | undefined> {
+  const options = { entryPoints: [...entries], splitting: true, sourcemap: true };
+  const folder = await openCourseBundle(ROOT, 'kit', options).catch(() => undefined);
+  // vitest would misread these characters as parts of a URL.
+  return folder === undefined || /[?#%]/.test(folder) ? undefined : folder;
+}
+
+/**
+ * A vitest plugin that loads `#harness`, `#kit` and the test runner from a cached bundle. Otherwise
+ * every run transforms their hundreds of modules, which takes far longer than the tests do.
+ *
+ * Watch mode and debuggers get the sources, so that edits and breakpoints in them take effect.
+ */
+export function useBundledKit(): Plugin {
+  const entries = listEntries();
+  let needsSources = true;
+  let bundling: Promise<string | undefined> | undefined;
+  return {
+    name: 'bundled-kit',
+    enforce: 'pre',
+    configureVitest({ vitest: { config } }) {
+      needsSources = config.watch || config.inspector.enabled || inspector.url() !== undefined;
+    },
+    async load(id) {
+      const entry = path.relative(ROOT, id).replaceAll(path.sep, '/');
+      if (needsSources || !entries.includes(entry)) return undefined;
+      const folder = await (bundling ??= openKitBundle(entries));
+      if (folder === undefined) return undefined;
+      const file = path.join(folder, entry.replace(/\.ts$/, '.mjs'));
+      const quoted = JSON.stringify(file.replaceAll(path.sep, '/'));
+      // vitest still treats this module as its own, so `vi.mock` and `vi.spyOn` work on it.
+      return `export ${entry === RUNNER ? '{ default }' : '*'} from ${quoted};`;
+    },
+  };
+}
