@@ -123,8 +123,7 @@ export const scenarioIds = (lab: Lab): readonly string[] =>
 export const allScenarioIds = (lab: Lab): readonly string[] =>
   lab.parts.flatMap((part) => [...part.scenarios, ...part.unscored]);
 
-export const findPartOfScenario = ({ parts }: Lab, id: string): Part | undefined =>
-  parts.find(({ scenarios, unscored }) => scenarios.includes(id) || unscored.includes(id));
+export { findPartOfScenario } from './find-part-of-scenario.ts';
 
 /** What to grade: a whole lab, one part, one step, or a sum of parts and steps. */
 export type GradeTarget = {

@@ -4,10 +4,9 @@ import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { findDefaultSuite } from '../../engine/install/handout.ts';
 import { ROOT } from '../../engine/paths.ts';
-import { findCurrentLab } from '../../engine/saved/grade-reports.ts';
 import { loadSuite, type CustomSuite } from '../../engine/suites/load-suite.ts';
 import type { GradeTarget } from '../../kit/manifest.ts';
-import { ASSIGNED_LABS, LABS, scenarioIds, toAssignedLab, type Lab } from '../../labs/index.ts';
+import { ASSIGNED_LABS, LABS, toAssignedLab, type Lab } from '../../labs/index.ts';
 import type { Flags } from '../commands/declarations/index.ts';
 import { resolveTypedPath } from './typed-path.ts';
 
@@ -38,15 +37,6 @@ export function readHandoutDefaults(lab: Lab): AssignmentDefaults {
 /** Lists the labs whose scenarios a command line can name. */
 export const listGradedLabs = (flags: SuiteFlags, typedSuite?: CustomSuite): readonly Lab[] =>
   typedSuite ? [typedSuite.lab] : flags['no-suites'] ? LABS : ASSIGNED_LABS;
-
-/**
- * Finds the lab that a scenario belongs to. If suites for several labs use the same scenario ID,
- * returns the most recently graded lab.
- */
-export function findLabOfScenario(labs: readonly Lab[], id: string | undefined): Lab | undefined {
-  const matches = labs.filter((lab) => scenarioIds(lab).includes(id ?? ''));
-  return findCurrentLab(matches) ?? matches[0];
-}
 
 /**
  * Loads the suite that `--suites` names. Call this before interpreting the other arguments, which

@@ -6,9 +6,9 @@ import { loadKit } from '../../labs/run-scenario.ts';
 import { readStepRecord, type StepRecord } from '../../engine/saved/step-record.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
-import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
+import type { Lab } from '../../labs/index.ts';
 import { readSingleName } from '../args/args.ts';
-import { didYouMean } from '../args/did-you-mean.ts';
+import { describeUnknownScenario, describeUnscored, findScenario, listScenarioIds } from '../args/typed-scenario.ts';
 import { buildErrorLines } from '../../formats/text/source-error-lines.ts';
 import { failureLines } from '../../formats/text/failure-lines.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
@@ -67,12 +67,14 @@ function failureSection(found: Exploration, kit: LabKit, style: TerminalStyle): 
 
 /** `npm run explore 3a-one-vote` reruns a short scenario with every fault and pair of faults. */
 export async function exploreCommand({ words, flags }: CommandLine<'explore'>): Promise<number> {
-  const ids = LABS.flatMap(scenarioIds);
-  const id = readSingleName('explore', words, ids);
+  const id = readSingleName('explore', words, listScenarioIds());
   if (id === undefined)
     throw new UsageError('Specify a scenario, for example: npm run explore 3a-one-vote');
-  const lab = LABS.find((one) => scenarioIds(one).includes(id));
-  if (!lab) throw new UsageError(`There is no scenario "${id}".${didYouMean(id, ids)}`);
+  const scenario = findScenario(id);
+  if (!scenario) throw new UsageError(describeUnknownScenario(id));
+  if (scenario.kind === 'unscored')
+    throw new UsageError(`Only scored scenarios can be explored. ${describeUnscored(scenario)}`);
+  const { lab } = scenario;
   const style = detectStyle();
   const print = createPrinter(style);
   const kit = await loadKit(lab.id);

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { describeEvent, nodesInTrace, type TimelineOptions } from '#harness';
 import { readSingleName } from '../args/args.ts';
 import {
-  findLabOfScenario,
   listGradedLabs,
   loadTypedSuite,
   readHandoutDefaults,
@@ -13,6 +12,7 @@ import {
 import { restoreLikeNode, suggestLikeNode } from '../args/like-node-entry.ts';
 import { findTypedEntry } from '../args/typed-entry.ts';
 import { requestedBase, resolveTypedPath } from '../args/typed-path.ts';
+import { describeUnscored, findScenario, listScenarioIds } from '../args/typed-scenario.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { ATTACH_HELP, DEBUG_PORT, assertPortFree } from '../terminal/inspector.ts';
 import {
@@ -38,8 +38,7 @@ import { shrinkSavedFailure } from '../../engine/shrink/shrink-saved-failure.ts'
 import { loadSuite, openSuitePool, type CustomSuite } from '../../engine/suites/load-suite.ts';
 import { locateSuiteError } from '../../engine/suites/suite-mistakes.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
-import { findPartOfScenario } from '../../kit/manifest.ts';
-import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
+import { LABS, type Lab } from '../../labs/index.ts';
 import type { DependencySource } from '../../engine/programs/dependency-labs.ts';
 import { BundleError } from '../../engine/loader/bundle-submission.ts';
 import { findNearest } from '../args/did-you-mean.ts';
@@ -106,7 +105,7 @@ function loadSavedFailure(word: string): { readonly saved: SavedFailure; readonl
   if (file === undefined) {
     const id = path.basename(word, '.json');
     const isScenario =
-      !isSavedSuiteFailure(word) && LABS.some((lab) => findPartOfScenario(lab, id));
+      !isSavedSuiteFailure(word) && findScenario(id) !== undefined;
     const again = isScenario ? ` To run its scenario: npm run replay ${id}` : '';
     throw new UsageError(
       `There is no file ${word}. A saved failure is deleted once its scenario passes.${again}`,
@@ -202,13 +201,12 @@ async function requestSavedReplay(word: string, flags: Flags<'replay'>): Promise
 async function findAssignment(id: string, flags: Flags<'replay'>): Promise<Assignment> {
   const suite = await loadTypedSuite(flags);
   const labs = listGradedLabs(flags, suite);
-  const lab = findLabOfScenario(labs, id);
-  if (lab) return resolveAssignment({ lab }, flags, suite);
-  if (!suite && findLabOfScenario(LABS, id))
-    return findAssignment(id, { ...flags, 'no-suites': true });
-  const unscored = suite ? undefined : LABS.find((one) => findPartOfScenario(one, id));
-  if (unscored) return resolveAssignment({ lab: unscored }, { ...flags, 'no-suites': true });
-  throw new UsageError(describeUnknownScenario(id, labs.flatMap(scenarioIds)));
+  const scenario = findScenario(id, labs);
+  if (scenario?.kind === 'graded') return resolveAssignment({ lab: scenario.lab }, flags, suite);
+  if (scenario && !suite)
+    return resolveAssignment({ lab: scenario.lab }, { ...flags, 'no-suites': true });
+  if (scenario?.kind === 'unscored') throw new UsageError(describeUnscored(scenario));
+  throw new UsageError(describeUnknownScenario(id, listScenarioIds(labs)));
 }
 
 async function requestScenarioReplay(id: string, flags: Flags<'replay'>): Promise<ReplayRequest> {
@@ -435,7 +433,7 @@ const EXIT_CODES: Partial<Record<Verdict, number>> = { pass: 0, vacuous: 0, brok
 
 /** `npm run replay ID | FILE` reproduces a run and prints its timeline. */
 export async function replayCommand({ words, flags }: CommandLine<'replay'>): Promise<number> {
-  const word = readSingleName('replay', words, LABS.flatMap(scenarioIds)) ?? '';
+  const word = readSingleName('replay', words, listScenarioIds()) ?? '';
   const view = readView(flags);
   const kept = word.endsWith('.json');
   const asked = await (kept ? requestSavedReplay : requestScenarioReplay)(word, flags);

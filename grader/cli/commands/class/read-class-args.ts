@@ -1,10 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { assertScenarioExists, parseSum, targetNames } from '../../args/targets.ts';
+import { parseSum, targetNames } from '../../args/targets.ts';
+import { assertScenarioIsGraded, describeUnknownScenario, findScenario } from '../../args/typed-scenario.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
-import { LABS, scenarioIds, type Lab } from '../../../labs/index.ts';
+import { LABS, type Lab } from '../../../labs/index.ts';
 import { isPenalty } from '../../../class/term/lateness.ts';
 import type { LatePolicy, Ledger } from '../../../class/term/ledger.ts';
 import { chooseScenarios } from '../../../engine/suites/choose-scenarios.ts';
@@ -106,9 +107,10 @@ export function readTargets(
     const all = suite ? [suite] : LABS;
     return named.length > 0 ? named : all.map((lab) => ({ lab }));
   }
-  const lab = suite ?? named[0]?.lab ?? LABS.find((one) => scenarioIds(one).includes(only));
-  if (!lab || named.length > 1) throw new UsageError(`There is no scenario ${only}.`);
-  assertScenarioExists(lab, only);
+  const lab = suite ?? named[0]?.lab ?? findScenario(only)?.lab;
+  if (!lab) throw new UsageError(describeUnknownScenario(only));
+  assertScenarioIsGraded(lab, only);
+  if (named.length > 1) throw new UsageError(`--only ${only} takes at most one lab or part.`);
   return [{ lab }];
 }
 

@@ -31,7 +31,7 @@ import { readVersionedInputs } from '../../../engine/suites/outside-inputs.ts';
 import { readSuiteFiles } from '../../../engine/suites/suite-files.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 import { loadTypedSuite, readHandoutDefaults, resolveAssignment } from '../../args/assignment.ts';
-import { assertScenarioExists } from '../../args/targets.ts';
+import { assertScenarioIsGraded } from '../../args/typed-scenario.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
 import type { Flags } from '../declarations/index.ts';
 import { addLongerTitles, findTypedColumn, requireColumn } from './choose-column.ts';
@@ -265,7 +265,7 @@ export async function recallAssignments(
   await assertPieces(asked, suite);
   const flags = { ...resolved, ...(title !== undefined && { column: title }) };
   const settings = keepLegacySeeds(readSettings(flags), previous);
-  if (suite && settings.only !== undefined) assertScenarioExists(suite.lab, settings.only);
+  if (suite && settings.only !== undefined) assertScenarioIsGraded(suite.lab, settings.only);
   const savedSuite = typedInfo ?? (await describe(suite, defaults.suiteFolder));
   const savedFlags = describeFlags(flags, policy);
   const { course, tests } = readVersions(suite && (await readVersionedInputs(suite)));

@@ -1,4 +1,5 @@
 /** Translates the terminal commands in reports and assignments into editor actions. */
+import { findPartOfScenario } from '../../../kit/find-part-of-scenario.ts';
 import type { EditorData, EditorLab } from '../editor-data.ts';
 
 /** What to grade. Defaults to the whole lab if no part, step or scenario is set. */
@@ -28,8 +29,8 @@ export type EditorContext = Pick<EditorData, 'labs' | 'pages' | 'plays'> & {
 
 export const nameLab = (id: string): string => `Lab ${id.slice(3)}`;
 
-export const hasScenario = ({ parts }: EditorLab, id: string): boolean =>
-  parts.some(({ scenarios, unscored }) => scenarios.includes(id) || unscored.includes(id));
+export const hasScenario = (lab: EditorLab, id: string): boolean =>
+  findPartOfScenario(lab, id) !== undefined;
 
 export function describeSelection(
   { part, step, scenario, seeds }: GradeSelection,
