@@ -8,7 +8,12 @@ import { UsageError } from '../../engine/base/usage-error.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import type { Lab } from '../../labs/index.ts';
 import { readSingleName } from '../args/args.ts';
-import { describeUnknownScenario, describeUnscored, findScenario, listScenarioIds } from '../args/typed-scenario.ts';
+import {
+  describeUnknownScenario,
+  describeUnscored,
+  findScenario,
+  listScenarioIds,
+} from '../args/typed-scenario.ts';
 import { buildErrorLines } from '../../formats/text/source-error-lines.ts';
 import { failureLines } from '../../formats/text/failure-lines.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';

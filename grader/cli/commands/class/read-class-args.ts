@@ -1,7 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseSum, targetNames } from '../../args/targets.ts';
-import { assertScenarioIsGraded, describeUnknownScenario, findScenario } from '../../args/typed-scenario.ts';
+import {
+  assertScenarioIsGraded,
+  describeUnknownScenario,
+  findScenario,
+} from '../../args/typed-scenario.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';

@@ -1,0 +1,97 @@
+import { nodesInTrace } from '#harness';
+import { readSingleName } from '../../args/args.ts';
+import { suggestLikeNode } from '../../args/like-node-entry.ts';
+import { listScenarioIds } from '../../args/typed-scenario.ts';
+import { UsageError } from '../../../engine/base/usage-error.ts';
+import { ATTACH_HELP, DEBUG_PORT, assertPortFree } from '../../terminal/inspector.ts';
+import { loadKit } from '../../../labs/run-scenario.ts';
+import type { Verdict } from '../../../engine/grading/score.ts';
+import { BundleError } from '../../../engine/loader/bundle-submission.ts';
+import { missingPrintLines } from '../../../formats/text/print-lines.ts';
+import { detectStyle } from '../../../formats/text/terminal-style.ts';
+import { showRunPage } from '../../terminal/run-page.ts';
+import { buildErrorLines } from '../../../formats/text/source-error-lines.ts';
+import { createPrinter } from '../../terminal/printer.ts';
+import type { CommandLine, Flags } from '../declarations/index.ts';
+import {
+  codeLines,
+  conclusionLines,
+  runLines,
+  timelineLines,
+  type TimelineView,
+} from './replay-lines.ts';
+import { resolveReplayRequest } from './replay-request.ts';
+
+/** @throws UsageError */
+function assertNodesExist(known: readonly string[], asked: readonly string[]): void {
+  const unknown = asked.find((node) => !known.includes(node));
+  if (unknown === undefined) return;
+  const none = `There is no node ${unknown} in this run. Its nodes: ${known.join(', ')}.`;
+  const each = unknown.includes(',') ? ' Repeat the flag for each node: --node a --node b.' : '';
+  throw new UsageError(none + each);
+}
+
+/** @throws UsageError */
+function readView({ node, from, to }: Flags<'replay'>): TimelineView {
+  if (from !== undefined && to !== undefined && from > to)
+    throw new UsageError(`--from ${from} is later than --to ${to}, so the range is empty.`);
+  return {
+    ...(from !== undefined && { from }),
+    ...(to !== undefined && { to }),
+    ...(node && { nodes: node }),
+  };
+}
+
+/**
+ * A `vacuous` run exits with 0. It violated no rule, and a single seed can't be expected to trigger
+ * the case that the scenario tests.
+ */
+const EXIT_CODES: Partial<Record<Verdict, number>> = { pass: 0, vacuous: 0, broken: 2 };
+
+/** `npm run replay ID | FILE` reproduces a run and prints its timeline. */
+export async function replayCommand({ words, flags }: CommandLine<'replay'>): Promise<number> {
+  const word = readSingleName('replay', words, listScenarioIds()) ?? '';
+  const view = readView(flags);
+  const wanted = await resolveReplayRequest(word, flags);
+  const style = detectStyle();
+  const print = createPrinter(style);
+  if (flags.inspect) {
+    await assertPortFree(DEBUG_PORT);
+    print(...ATTACH_HELP);
+  }
+  try {
+    const replayed = await wanted.run();
+    const kit = wanted.options.suite?.kit ?? (await loadKit(wanted.lab.id));
+    const { row } = replayed;
+    // Unclaimed and unstarted steps have no run to show.
+    const trace = row.unclaimed || row.isEdited === false ? undefined : replayed.trace;
+    const tail = row.failure?.eventsBeforeKill;
+    const drawn = trace ?? (tail && { tail });
+    if (trace && !trace.run.stretch) assertNodesExist(nodesInTrace(trace.tail), view.nodes ?? []);
+    if (drawn) {
+      // Print one line at a time, because spreading a long timeline could overflow the stack.
+      for (const line of timelineLines(
+        drawn,
+        wanted,
+        view,
+        flags.list ? 'list' : 'diagram',
+        kit,
+        style,
+      ))
+        print(line);
+      // Print the warning to stderr, so that it's still visible if the output is piped to `grep`.
+      createPrinter(style, console.error)(...missingPrintLines(drawn.tail, row.failure, style));
+    }
+    if (trace && flags.code) print(...codeLines(replayed, view, style), '');
+    print(...conclusionLines(wanted, replayed, kit, style));
+    if (trace) print(...runLines(trace, wanted, flags.verbose ?? false).map(style.dim));
+    const shown = { ...wanted, savedFailure: wanted.savedFailure, report: replayed };
+    if (flags.open) print(...(await showRunPage(shown, kit)));
+    return EXIT_CODES[row.verdict] ?? 1;
+  } catch (error) {
+    if (!(error instanceof BundleError)) throw error;
+    print(...buildErrorLines(error.messages, error.sourceErrors, style));
+    print(...(await suggestLikeNode(wanted.lab, wanted.options.entry)));
+    return 1;
+  }
+}
