@@ -45,20 +45,25 @@ const WORKSPACE_COMMANDS = ['open', 'test', 'play', 'notes'];
 const launcher = WORKSPACE_COMMANDS.includes(process.argv[2]) && places.findOtherLauncher(root);
 if (launcher) await handOver(launcher);
 
+const [command, ...args] = process.argv.slice(2);
+const isHelp = args.includes('--help') || args.includes('-h');
+let needsTools = ['check', 'matrix', 'bench'].includes(command);
+if (command === 'test' && !isHelp) {
+  const tests = (await import('./cli/args/test-arguments.mjs')).readTestArguments(args);
+  const { announceTests } = await import('./cli/commands/announce-tests.mjs');
+  // vitest also exits with 1 if it finds no tests.
+  if (!announceTests(tests, root, places.findWorkspace(root))) process.exit(1);
+  // Students run a plain `npm test` too, and its quick tests need no devDependencies.
+  needsTools = !tests.isQuick || tests.hasUpdate;
+}
+
 if (places.isInstalledCourse(root)) {
   const { findPackageProblem } = await import('./engine/install/find-package-problem.mjs');
   const problem = findPackageProblem(root);
   if (problem) fail(`${problem} Install the course again, then run the command again.`);
 } else {
   const { installOwnPackages } = await import('./engine/install/install-packages.mjs');
-  const [command, ...args] = process.argv.slice(2);
-  // Students run a plain `npm test` too, and its quick tests need no devDependencies.
-  const isBeyondQuick =
-    command === 'test' && args.some((arg) => /^([^-]|-u|--update|--project)/.test(arg));
-  const needsTools = isBeyondQuick || ['check', 'matrix', 'bench'].includes(command);
-  await installOwnPackages(root, needsTools && !args.includes('--help')).catch((error) =>
-    fail(error.message),
-  );
+  await installOwnPackages(root, needsTools && !isHelp).catch((error) => fail(error.message));
 }
 
 // If a reader such as `head` closes the pipe early, finish anyway, so that results are saved and

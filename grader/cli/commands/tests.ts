@@ -12,6 +12,7 @@ import {
   selectSnapshotTests,
   TESTED_LABS_VARIABLE,
 } from '../../tools/vitest/select-tests.ts';
+import { readTestArguments } from '../args/test-arguments.mjs';
 import { runNodeScript, VITEST } from '../terminal/run-node-script.ts';
 import type { CommandLine } from './declarations/index.ts';
 
@@ -60,23 +61,19 @@ async function regenerateFiles(labs: readonly Lab[], settings: readonly string[]
  * runs the open tests and the student's own.
  */
 export async function testCommand({ words: args }: CommandLine<'test'>): Promise<number> {
-  const options = args.filter((arg) => arg !== 'all');
-  if (WORKSPACE !== ROOT) return runNodeScript(VITEST, ['run', ...options]);
+  const { filters, options, settings, hasProject, isQuick, isRegeneration } = readTestArguments(args);
+  // Filters go first, so that vitest can't take one for an optional value.
+  const passed = [...filters.filter((word) => word !== 'all'), ...options];
+  if (WORKSPACE !== ROOT) return runNodeScript(VITEST, ['run', ...passed]);
   if (args[0] === 'windows')
     return (await import('../../tools/windows/test-on-windows.ts')).testOnWindows(args.slice(1));
-  const labs = LABS.filter(({ id }) => args.includes(id));
-  const others = args.filter((arg) => !labs.some(({ id }) => id === arg));
-  // An option that selects tests, or a word, leaves `--update` to vitest.
-  const settings = others.filter((arg) => /^--(?!update$|project|testNamePattern)/.test(arg));
-  if (['--update', '-u'].includes(others.filter((arg) => !settings.includes(arg)).join(' ')))
-    return regenerateFiles(labs, settings);
-  const hasProject = args.some((arg) => arg.startsWith('--project'));
-  const isQuick = !hasProject && args.every((arg) => arg.startsWith('-'));
+  const labs = LABS.filter(({ id }) => filters.includes(id));
+  // A word such as `shrink` asks for whole files, even next to a lab.
+  const hasOnlyLabs = filters.every((word) => labs.some(({ id }) => id === word));
+  if (isRegeneration && hasOnlyLabs) return regenerateFiles(labs, settings);
   const project = hasProject ? [] : [isQuick ? '--project=quick' : COURSE_TESTS];
   const selected = labs.length > 0 ? selectLabTests(readTree(ROOT), labs) : [];
-  // A word such as `shrink` asks for whole files, even next to a lab.
-  const hasOnlyLabs = others[0]?.startsWith('-') ?? true;
-  const code = await runTests([...project, ...selected, ...options], hasOnlyLabs ? labs : []);
+  const code = await runTests([...project, ...selected, ...passed], hasOnlyLabs ? labs : []);
   if (isQuick)
     console.log(
       'These quick tests check the course itself; `npm test all` adds the slow ones.\n' +
