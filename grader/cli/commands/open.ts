@@ -3,7 +3,7 @@ import { ROOT } from '../../engine/paths.ts';
 import { nameTestedProgram } from '../../labs/tested-program.ts';
 import { readTarget } from '../args/targets.ts';
 import { findTypedEntry } from '../args/typed-entry.ts';
-import { canonicalizePath, runNodeScript, VITEST } from '../terminal/run-node-script.ts';
+import { becomeVitest, canonicalizePath } from '../terminal/run-node-script.ts';
 import type { CommandLine } from './declarations/index.ts';
 
 const TESTED_PROGRAM_CONFIG = path.join(ROOT, 'grader/tools/vitest/tested-program.config.ts');
@@ -22,5 +22,6 @@ export async function openCommand({ words, flags }: CommandLine<'open'>): Promis
     ...(flags.ui ? ['--ui', '--watch', '--open=false'] : ['run', '--reporter=verbose']),
     `labs/${lab.folder}/${part ? `${part.id.toLowerCase()}-` : ''}`,
   ];
-  return runNodeScript(VITEST, options, entry ? nameTestedProgram({ lab, entry }) : {});
+  await becomeVitest(options, entry ? nameTestedProgram({ lab, entry }) : {});
+  return Number(process.exitCode ?? 0);
 }

@@ -6,13 +6,16 @@ import { openCourseBundle } from '../../engine/loader/course-bundle.mjs';
 import { ROOT } from '../../engine/roots.ts';
 
 const RUNNER = 'grader/tools/vitest/open-test-runner.ts';
+/** `allowMissingHelpers` adds an import of this file to the open tests. */
+const IMPORT_HELPER = 'grader/engine/open-tests/table-runner.ts';
+const BUNDLE_FILE = /\/kit-[\da-f.]+\/.*\.mjs$/;
 
 /** Lists the files through which a test reaches the course, relative to its root. */
 function listEntries(): string[] {
   const manifest = fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8');
   const { imports } = JSON.parse(manifest) as { readonly imports: Record<string, string> };
   const aliased = Object.entries(imports).filter(([alias]) => /^#(harness|kit)/.test(alias));
-  return [RUNNER, ...aliased.map(([, file]) => path.posix.normalize(file))];
+  return [RUNNER, IMPORT_HELPER, ...aliased.map(([, file]) => path.posix.normalize(file))];
 }
 
 /** @returns undefined if bundling fails, for example because of a syntax error */
@@ -36,6 +39,8 @@ export function useBundledKit(): Plugin {
   return {
     name: 'bundled-kit',
     enforce: 'pre',
+    // In a workspace, the bundle is outside node_modules, where vitest would transform it again.
+    config: () => ({ test: { server: { deps: { external: [BUNDLE_FILE] } } } }),
     configureVitest({ vitest: { config } }) {
       needsSources = config.watch || config.inspector.enabled || inspector.url() !== undefined;
     },

@@ -1,15 +1,17 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { findSkeleton } from '../../../engine/loader/skeletons.ts';
+import { LAUNCHER_FILE } from '../../../engine/install/places.mjs';
 import { ROOT } from '../../../engine/paths.ts';
 import { listStudentFiles } from '../../../engine/programs/provided-files.ts';
 import { CI_VARIABLES } from '../../../engine/base/ci-variables.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';
 import { readSolution } from '../../browser/read-solution.ts';
 
-const COPIED = ['grader', 'labs', 'notes', 'solutions', 'package.json', 'tsconfig.json'];
+const COPIED = ['grader', 'labs', 'notes', 'solutions', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
+const START_FILE = 'grader/start.mjs';
 
 /**
  * A shell script that runs a command and then `times`, which prints the CPU time of the whole
@@ -31,8 +33,17 @@ export type TimedGrade = { readonly seconds: number; readonly output: string };
 /** A temporary copy of the course with unsolved labs, so that benchmarks don't touch real work. */
 export class CourseCopy {
   readonly #folder = fs.mkdtempSync(path.join(os.tmpdir(), 'bench-'));
+  readonly #startFile: string;
+  #editCount = 0;
 
-  constructor() {
+  /** A workspace installs its packages during its first command. */
+  constructor(kind: 'clone' | 'workspace' = 'clone') {
+    this.#startFile = kind === 'clone' ? START_FILE : LAUNCHER_FILE;
+    if (kind === 'clone') this.#copyClone();
+    else execFileSync(process.execPath, [path.join(ROOT, START_FILE), 'init', this.#folder]);
+  }
+
+  #copyClone(): void {
     const filter = (file: string): boolean => path.basename(file) !== 'node_modules';
     for (const name of COPIED)
       fs.cpSync(path.join(ROOT, name), this.#path(name), { recursive: true, filter });
@@ -61,6 +72,11 @@ export class CourseCopy {
       fs.writeFileSync(this.#path(file), text.replaceAll(`../../labs/${lab.folder}/`, './'));
   }
 
+  /** Changes a program's code, but not its behavior. */
+  edit(file: string): void {
+    fs.appendFileSync(this.#path(file), `Math.abs(${this.#editCount++});\n`);
+  }
+
   /** Deletes the cached results, so that the next grading run starts cold. */
   forgetGrades(): void {
     fs.rmSync(this.#path('.grades'), { recursive: true, force: true });
@@ -73,7 +89,12 @@ export class CourseCopy {
    * command is interrupted only when no files are left.
    */
   grade(args: readonly string[], until?: RegExp, saves: string[] = []): Promise<TimedGrade> {
-    const command = [process.execPath, 'grader/start.mjs', 'grade', ...args, '--jobs', '1'];
+    return this.run(['grade', ...args, '--jobs', '1'], until, saves);
+  }
+
+  /** Like `grade`, but for any command. */
+  run(args: readonly string[], until?: RegExp, saves: string[] = []): Promise<TimedGrade> {
+    const command = [process.execPath, this.#startFile, ...args];
     const isKept = ([name]: [string, unknown]): boolean =>
       !CI_VARIABLES.includes(name) && !name.startsWith('npm_config_');
     const inherited = Object.fromEntries(Object.entries(process.env).filter(isKept));
@@ -83,6 +104,7 @@ export class CourseCopy {
         ...inherited,
         INIT_CWD: this.#folder,
         FORCE_COLOR: '0',
+        NO_COLOR: '1',
         LC_ALL: 'C.UTF-8',
         SECOND_LOOK: 'off',
       },
@@ -105,7 +127,7 @@ export class CourseCopy {
       const file = saves.pop();
       if (file === undefined) return interrupt();
       output = '';
-      fs.appendFileSync(this.#path(file), `Math.abs(${saves.length});\n`);
+      this.edit(file);
     });
     child.stderr.on('data', (data: Buffer) => (times += data.toString()));
     return new Promise<void>((resolve, reject) => {
