@@ -32,7 +32,9 @@ export function announceTests(tests, root, workspace) {
   const pieces = targets.filter((word) => !ids.includes(word));
   const lines = [];
   if (pieces.length > 0)
-    lines.push(`npm test can't select a part or a step, so it runs nothing for ${pieces.join(', ')}.`);
+    lines.push(
+      `npm test can't select a part or a step, so it runs nothing for ${pieces.join(', ')}.`,
+    );
   if (labs.length > 0) lines.push(describeRun(labs.join(', '), tests, workspace === root));
   lines.push(`To test your own code: npm run open ${pieces[0] ?? labs[0]}`);
   console.error(lines.join('\n'));

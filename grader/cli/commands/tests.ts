@@ -61,7 +61,8 @@ async function regenerateFiles(labs: readonly Lab[], settings: readonly string[]
  * runs the open tests and the student's own.
  */
 export async function testCommand({ words: args }: CommandLine<'test'>): Promise<number> {
-  const { filters, options, settings, hasProject, isQuick, isRegeneration } = readTestArguments(args);
+  const { filters, options, settings, hasProject, isQuick, isRegeneration } =
+    readTestArguments(args);
   // Filters go first, so that vitest can't take one for an optional value.
   const passed = [...filters.filter((word) => word !== 'all'), ...options];
   if (WORKSPACE !== ROOT) return runNodeScript(VITEST, ['run', ...passed]);

@@ -1,8 +1,11 @@
 import fs from 'node:fs';
 import inspector from 'node:inspector';
+import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
+import type { ParsedStack } from 'vitest';
 import type { Plugin } from 'vitest/config';
 import { openCourseBundle } from '../../engine/loader/course-bundle.mjs';
+import { readPlainFile } from '../../engine/loader/plain-file.ts';
 import { ROOT } from '../../engine/roots.ts';
 
 const RUNNER = 'grader/tools/vitest/open-test-runner.ts';
@@ -27,6 +30,23 @@ async function openKitBundle(entries: readonly string[]): Promise<string | undef
 }
 
 /**
+ * Moves a stack frame from the bundle to its source. vitest does this itself, unless the path has a
+ * character that a URL escapes, such as a space.
+ */
+function mapToSource(frame: ParsedStack): void {
+  if (!BUNDLE_FILE.test(frame.file)) return;
+  const file = decodeURIComponent(frame.file);
+  const { text } = readPlainFile(`${file}.map`);
+  if (text === undefined) return;
+  const map = new SourceMap(JSON.parse(text) as SourceMapPayload);
+  const entry = map.findEntry(frame.line - 1, frame.column - 1);
+  if (!('originalSource' in entry)) return;
+  frame.file = path.posix.join(path.posix.dirname(file), decodeURIComponent(entry.originalSource));
+  frame.line = entry.originalLine + 1;
+  frame.column = entry.originalColumn + 1;
+}
+
+/**
  * A vitest plugin that loads `#harness`, `#kit` and the test runner from a cached bundle. Otherwise
  * every run transforms their hundreds of modules, which takes far longer than the tests do.
  *
@@ -39,8 +59,16 @@ export function useBundledKit(): Plugin {
   return {
     name: 'bundled-kit',
     enforce: 'pre',
-    // In a workspace, the bundle is outside node_modules, where vitest would transform it again.
-    config: () => ({ test: { server: { deps: { external: [BUNDLE_FILE] } } } }),
+    config: ({ test }) => ({
+      test: {
+        // In a workspace, the bundle is outside node_modules, so vitest would transform it again.
+        server: { deps: { external: [BUNDLE_FILE] } },
+        onStackTrace(error, frame) {
+          mapToSource(frame);
+          return test?.onStackTrace?.(error, frame);
+        },
+      },
+    }),
     configureVitest({ vitest: { config } }) {
       needsSources = config.watch || config.inspector.enabled || inspector.url() !== undefined;
     },

@@ -30,6 +30,7 @@ export const MAINTAINER_COMMANDS = {
       ['shrink', 'files whose path contains this word'],
     ],
     details: [
+      'To test your own code, use npm run open. It also accepts a part.',
       'In a workspace, this command runs the open tests of all labs.',
       'You can pass any vitest option; see npx vitest --help.',
     ],
@@ -131,6 +132,7 @@ export const MAINTAINER_COMMANDS = {
     examples: [
       ['kernel', 'the simulator; or linearizability, viewer, site, real, …'],
       ['ratios', 'time failing and repeated grading against a passing run'],
+      ['open-clone', 'time open tests against grading a step; or open-workspace'],
     ],
     flags: {
       seeds,

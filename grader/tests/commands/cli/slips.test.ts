@@ -48,7 +48,9 @@ test('a call that returns nothing is said to return undefined', async () => {
 
 test('prints are shown at a todo, and a pass says how to see them', async () => {
   const printing = editSource(sample, 'this.begin(call);', "console.log('MY', 'PRINT'); $&");
-  course.write(CLIENT, sample);
+  const unused =
+    "// console.log(call);\nString(call.id).includes('console.log(1); env.trace(2)'); $&";
+  course.write(CLIENT, editSource(sample, 'this.begin(call);', unused));
   const { out } = await course.run(['grade', '1a-reused-arguments', '--jobs', '1']);
   expect(out, 'only a given file printed').not.toContain('prints');
   course.write(CLIENT, printing);

@@ -10,7 +10,15 @@ import { CI_VARIABLES } from '../../../engine/base/ci-variables.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';
 import { readSolution } from '../../browser/read-solution.ts';
 
-const COPIED = ['grader', 'labs', 'notes', 'solutions', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
+const COPIED = [
+  'grader',
+  'labs',
+  'notes',
+  'solutions',
+  'package.json',
+  'tsconfig.json',
+  'vitest.config.ts',
+];
 const START_FILE = 'grader/start.mjs';
 
 /**

@@ -48,6 +48,8 @@ const LINES = [
   'grade lab1 --seed 3 --seeds 3',
   'grade lab1 --json=yes',
   'grade lab1 --only 1a-first',
+  'grade lab2 --only 1a-first-call',
+  'grade 1b-slow-and-bsy',
   'grade lab1 --solution --entry x.ts',
   'grade --json',
   'grade --base solution',
@@ -83,6 +85,7 @@ const LINES = [
   'play lab 1',
   'open lab0',
   'open lab1 mine',
+  'open 1b-ghost',
   'reset',
   'reset lab1a3',
   'reset lab1x',
@@ -107,6 +110,25 @@ test('an invalid command prints the valid choices and exits with 2', async () =>
   for (const line of LINES) table.push(await said(line));
   await expect(table.join('\n')).toMatchFileSnapshot('commands.txt');
   expect(table.filter((one) => !one.includes('(exit 2)'))).toEqual([]);
+});
+
+test.each([
+  'grade ID',
+  'grade --only ID',
+  'grade lab1 --only ID',
+  'grade lab2 --only ID',
+  'explore ID',
+  'class labs --only ID',
+  'class labs lab1 --only ID',
+  'class labs ID',
+  'matrix ID',
+  'soak ID',
+  'open ID',
+  'gradescope ID autograder.zip',
+])('`%s` says how to run an unscored scenario', async (line) => {
+  expect(await said(line.replace('ID', '1b-slow-and-busy'))).toMatch(
+    /\(exit 2\)\n.*isn't scored.*npm run replay 1b-slow-and-busy/,
+  );
 });
 
 test('a flag that npm swallowed appears in the suggested command', async () => {

@@ -62,6 +62,7 @@ test('a suite adds to the built-in scenarios without changing their runs', async
 
 test.each([
   [{ withCourse: true, drop: ['1b-gost'] }, 'drop: 1b-gost'],
+  [{ withCourse: true, drop: ['1b-slow-and-busy'] }, "isn't scored"],
   [{ drop: ['1b-ghost'] }, 'withCourse: true'],
   [{ points: { '1b-ghost': 1 } }, 'points: 1b-ghost'],
   [{ withCourse: true, parts: { B: ['1b-ghost'] } }, 'also a built-in'],
