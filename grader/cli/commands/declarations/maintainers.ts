@@ -131,8 +131,7 @@ export const MAINTAINER_COMMANDS = {
     needs: 'clone',
     examples: [
       ['kernel', 'the simulator; or linearizability, viewer, site, real, …'],
-      ['ratios', 'time failing and repeated grading against a passing run'],
-      ['open-clone', 'time open tests against grading a step; or open-workspace'],
+      ['ratios', 'time failing grades, repeated grades and open tests'],
     ],
     flags: {
       seeds,
