@@ -139,7 +139,7 @@ test('an earlier grade that is typed in a spreadsheet program is kept', async ()
   expect(await grade(2)).toMatchObject({ code: 0, cells: ['7,,', ',,'] });
 });
 
-test("clearing a value that blocks a score isn't a restore, but renaming the backup is", async () => {
+test("clearing a blocking value isn't a restore, but renaming the backup is", async () => {
   for (const [isRenamed, cells] of [
     [false, '7,5,'],
     [true, '7,,'],

@@ -13,10 +13,16 @@ import { testUpdates } from './test-updates.ts';
 /** Registers a release's tests in the `commands` tier. */
 export function testRelease(release: string): void {
   if (!isInBetween(release)) testProgramsAndUpdates(release);
-  if (isTestedRelease(release)) describe(`${release}: stored data`, () => testStoredData(release));
+  describe.each([release].filter(isTestedRelease))('%s: stored data', () => {
+    testStoredData(release);
+  });
 }
 
 export function testProgramsAndUpdates(release: string): void {
-  describe(`${release}: programs`, () => testPrograms(release));
-  if (isTestedRelease(release)) describe(`${release}: updates`, () => testUpdates(release));
+  describe(`${release}: programs`, async () => {
+    await testPrograms(release);
+  });
+  describe.each([release].filter(isTestedRelease))('%s: updates', () => {
+    testUpdates(release);
+  });
 }

@@ -54,7 +54,7 @@ function checkOut(release: string): Folder {
   return course;
 }
 
-/** Registers the tests that update a release's clone, workspace and handout to the current course. */
+/** Registers the tests that update a release's clone, workspace and handout. */
 export function testUpdates(release: string): void {
   test.runIf(IS_FULL_RUN)(
     'its clone with a finished Lab 1 updates from a new clone, even if interrupted',

@@ -1,7 +1,6 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { expect } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
 import { linkPackages } from '../link-packages.ts';
@@ -59,7 +58,7 @@ export class UpdatedClone {
   /** Runs `npm run grade LINE`, which must print no warning, and returns the report. */
   async grade(line: string): Promise<GradeReport> {
     const { stdout, stderr } = await this.type(`grade ${line} --json --jobs 1`);
-    expect(stderr).toBe('');
+    if (stderr) throw new Error(stderr);
     return JSON.parse(stdout) as GradeReport;
   }
 

@@ -70,7 +70,7 @@ test('a suite that is edited during or just before a run gives no grade', async 
   expect(await run()).toMatch(/changed while the command was starting$/);
 });
 
-test('a course that is edited after it was hashed gives no grade, locally or on a worker', async () => {
+test('a course edited after it was hashed gives no grade, locally or on a worker', async () => {
   const { course } = readVersions();
   const worker = await loadGradingInputs([]);
   expect(worker.version).toBe(course);
