@@ -181,7 +181,8 @@ export function findRestore(
   const { backup, isMissing: wasRenamed } = best;
   const digest = best.ledger.tableDigest;
   // If a table was resaved and has one changed cell, someone has probably typed that value.
-  const isTyped = distance === 1 && digest !== digestOf(bytes);
+  const hasSameColumns = isDeepStrictEqual(best.ledger.columnKeys, saved?.columnKeys);
+  const isTyped = distance === 1 && hasSameColumns && digest !== digestOf(bytes);
   if (!wasRenamed && (best.distance > 0 || isTyped))
     return { ledger: saved, restore: { kind: 'similar', digest } };
   const isRival = ({ ledger }: Candidate): boolean =>
