@@ -136,6 +136,12 @@ const findLoneTable = (backups: readonly BackupFiles[], digest: string): string 
 const adopt = (ledger: Ledger): Ledger | undefined =>
   ledger.backupOf === 'table' ? undefined : { ...ledger, backupOf: undefined };
 
+/** Whether the table was resaved with one changed cell, so someone probably typed that value. */
+const seemsTyped = (bytes: Buffer, backup: Ledger, current: Comparison | undefined): boolean =>
+  current?.distance === 1 &&
+  backup.tableDigest !== digestOf(bytes) &&
+  isDeepStrictEqual(backup.columnKeys, current.ledger.columnKeys);
+
 /**
  * Chooses the ledger that goes with the table. It doesn't write any files.
  * @param saved the ledger next to the table
@@ -180,10 +186,7 @@ export function findRestore(
   if (!best) return { ledger: saved };
   const { backup, isMissing: wasRenamed } = best;
   const digest = best.ledger.tableDigest;
-  // If a table was resaved and has one changed cell, someone has probably typed that value.
-  const hasSameColumns = isDeepStrictEqual(best.ledger.columnKeys, saved?.columnKeys);
-  const isTyped = distance === 1 && hasSameColumns && digest !== digestOf(bytes);
-  if (!wasRenamed && (best.distance > 0 || isTyped))
+  if (!wasRenamed && (best.distance > 0 || seemsTyped(bytes, best.ledger, current)))
     return { ledger: saved, restore: { kind: 'similar', digest } };
   const isRival = ({ ledger }: Candidate): boolean =>
     ledger.tableDigest === digest && !hasSameFacts(ledger, best.ledger);
