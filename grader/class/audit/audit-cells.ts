@@ -104,7 +104,7 @@ function isDeliberate(cell: AuditedCell, { restore }: GradingSession): boolean {
   const { record, key, text, score, oldScore, old, oldKey } = cell;
   const number = readNumber(stripStatus(key, text));
   // A ledger that the instructor copied back doesn't know what the undone runs wrote.
-  if (!number || record.undoneScores?.includes(number) || restore?.kind === 'ledger') return false;
+  if (!number || record.formerScores?.includes(number) || restore?.kind === 'ledger') return false;
   return (
     record.writtenScores[key]?.at(-1) === score ||
     (oldScore === score && !shows(cell, old?.rosterRow[oldKey] ?? ''))
@@ -130,6 +130,23 @@ export function noteBlockedScores(
     return isNew && !isDeliberate(cell, session);
   });
 }
+
+/** Asks about each edit that an export replaced with an earlier score, as an old export would. */
+export const askAboutRevertedEdits = (cells: readonly AuditedCell[]): string[] =>
+  cells.flatMap((cell) => {
+    const { record, key, exported = '', old, oldKey } = cell;
+    const edit = old?.manualEdits[oldKey];
+    const isReverted =
+      edit !== undefined &&
+      shows(cell, exported) &&
+      !shows(cell, edit) &&
+      !isEdit(cell) &&
+      record.formerScores?.includes(readNumber(stripStatus(key, exported)) ?? NaN);
+    return isReverted
+      ? `? The gradebook's earlier score ${exported} replaced your edit ${edit} for ` +
+          `${record.label}. If this export is old, export again and rerun before you import.`
+      : [];
+  });
 
 export type CellChange = {
   readonly label: string;

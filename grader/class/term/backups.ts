@@ -70,7 +70,7 @@ const INCIDENTAL_FIELDS: ReadonlySet<string> = new Set([
   'backupOf',
   'unfinishedRun',
   'writtenScores',
-  'undoneScores',
+  'formerScores',
 ]);
 
 function listFacts(ledger: Ledger): unknown {

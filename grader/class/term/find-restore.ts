@@ -119,7 +119,7 @@ function keepUndoneScores(ledger: Ledger, undone: Ledger): void {
         (score) => !known.includes(score) && score !== readNumber(record.rosterRow[key]),
       );
       if (added.length === 0) continue;
-      record.undoneScores = [...new Set([...(record.undoneScores ?? []), ...added])];
+      record.formerScores = [...new Set([...(record.formerScores ?? []), ...added])];
       // As the oldest scores, they're forgotten once an export shows any of the others.
       if (hasSameOwners && key in writtenScores) record.writtenScores[key] = [...added, ...known];
     }

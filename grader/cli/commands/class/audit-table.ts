@@ -1,6 +1,7 @@
 /** Audits a table before and after grading, and words what it finds. */
 import { askAboutColumns, describeHiddenColumns } from '../../../class/audit/ask-about-columns.ts';
 import {
+  askAboutRevertedEdits,
   listChanges,
   listDropped,
   listImportChanges,
@@ -120,7 +121,11 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
     ]);
   const reported = describeReported();
   const blocked = noteBlockedScores(cells, session);
-  const questions = [...askAboutColumns(run, audited), ...auditDecisions({ ...run, grades })];
+  const questions = [
+    ...askAboutColumns(run, audited),
+    ...askAboutRevertedEdits(cells),
+    ...auditDecisions({ ...run, grades }),
+  ];
   const lines = [
     ...describeHiddenColumns(run, audited),
     ...listSection(

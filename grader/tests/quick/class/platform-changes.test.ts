@@ -36,6 +36,12 @@ test('after an edit has been imported, a change on the platform wins', async () 
   importTable();
   await run();
   lab.cells['ada'] = '7.00';
+  // An export from before the edit looks the same, so the run asks once.
+  expect(await run()).toMatchObject({
+    code: 1,
+    cells: ['7,,', ',,'],
+    said: expect.stringContaining('replaced your edit 0'),
+  });
   expect(await run()).toMatchObject({ code: 0, cells: ['7,,', ',,'] });
 });
 
