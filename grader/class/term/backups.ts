@@ -69,6 +69,7 @@ const INCIDENTAL_FIELDS: ReadonlySet<string> = new Set([
   'aliases',
   'backupOf',
   'unfinishedRun',
+  'undoneGrades',
   'writtenScores',
   'formerScores',
 ]);
@@ -130,7 +131,9 @@ function isFree(slot: BackupFiles, newer: BackupFiles | undefined, state: TableS
   if (!fs.existsSync(slot.table)) return true;
   // A crash while the backups were being renumbered can leave a duplicate.
   if (newer && fs.readFileSync(newer.ledger).equals(fs.readFileSync(slot.ledger))) return true;
-  const ledger = fs.readFileSync(slot.table).equals(state.bytes) && parseLedger(slot.ledger);
+  // The table may be followed by a mark (see mark-backups.ts).
+  const table = fs.readFileSync(slot.table).subarray(0, state.bytes.length);
+  const ledger = table.equals(state.bytes) && parseLedger(slot.ledger);
   return ledger ? hasSameFacts(ledger, state.ledger) : false;
 }
 

@@ -1,24 +1,27 @@
 /**
  * Finds out whether the instructor has replaced the table with a backup, and if so, which ledger
  * goes with it. A backup that was renamed leaves its ledger behind, which identifies it even if the
- * table has been edited since. A copy can be identified only by its cells.
+ * table has been edited since. A copy can be identified only by its contents.
  */
 import fs from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../../engine/base/usage-error.ts';
-import { isSameCell, readNumber } from '../tables/cells.ts';
+import { readNumber } from '../tables/cells.ts';
 import type { ClassFiles } from '../tables/class-files.ts';
 import { hasSameFacts, listBackups, type BackupFiles } from './backups.ts';
+import { compareWithLedger, type Comparison } from './compare-with-ledger.ts';
 import { parseLedger, readBytes } from './ledger-file.ts';
-import { digestOf, type Ledger, type StudentRecord } from './ledger.ts';
-import { readEdits } from './read-edits.ts';
+import { digestOf, type Ledger } from './ledger.ts';
+import { isMarkedCopy } from './mark-backups.ts';
+import { listUndoneGrades } from './undone-grades.ts';
 
 export type Restore =
   /** The table is a backup, so the run continues from that backup's ledger. */
   | {
       readonly kind: 'table';
       readonly backup: string;
-      readonly wasRenamed: boolean;
+      /** False if typing the earlier grades could have produced the same table. */
+      readonly isCertain: boolean;
       /** The ledger of the runs that are undone. */
       readonly undone: Ledger | undefined;
       /** The table's digest, if the backups of several different ledgers have that table. */
@@ -31,49 +34,7 @@ export type Restore =
   /** The table is a backup that has no ledger. Its cells count as edits. */
   | { readonly kind: 'no ledger'; readonly backup: string };
 
-type Comparison = {
-  readonly ledger: Ledger;
-  /** The ledger, with the table's differences recorded as edits. */
-  readonly edited: Ledger;
-  /** The number of cells, rows and columns that differ, or Infinity if they can't be compared. */
-  readonly distance: number;
-};
-
 type Candidate = Comparison & { readonly backup: BackupFiles; readonly isMissing: boolean };
-
-/** Whether a manual grade was cleared to get the score instead, which is no sign of a restore. */
-const wasUnblocked = ({ savedRow, grades }: StudentRecord, key: string, old = ''): boolean =>
-  !savedRow[key] &&
-  grades.some(
-    ({ columnKey, score }) => columnKey === key && score !== undefined && score !== readNumber(old),
-  );
-
-function compare(ledger: Ledger, bytes: Buffer, encoding: string | undefined): Comparison {
-  if (ledger.tableDigest === digestOf(bytes)) return { ledger, edited: ledger, distance: 0 };
-  const edited = structuredClone(ledger);
-  const oldRows = edited.students.map(({ savedRow }) => savedRow);
-  try {
-    if (!readEdits(edited, bytes, encoding)) return { ledger, edited, distance: Infinity };
-  } catch (error) {
-    if (error instanceof UsageError) return { ledger, edited, distance: Infinity };
-    throw error;
-  }
-  const shared = edited.columnKeys.filter((key) => ledger.columnKeys.includes(key));
-  const identifying = new Set([...ledger.layout.ids, ...ledger.layout.name]);
-  const keys = shared.filter((key) => !identifying.has(key));
-  let distance = ledger.columnKeys.length + edited.columnKeys.length - 2 * shared.length;
-  for (const [i, record] of edited.students.entries()) {
-    const { savedRow } = record;
-    const old = oldRows[i];
-    // `readEdits` replaces the saved row of every student who is still in the table.
-    if (!old || old === savedRow) distance += Math.min(1, Object.keys(savedRow).length);
-    else
-      distance += keys.filter(
-        (key) => !isSameCell(old[key], savedRow[key]) && !wasUnblocked(record, key, old[key]),
-      ).length;
-  }
-  return { ledger, edited, distance };
-}
 
 /** Lists the distinct backups, the closest to the table first. */
 function listCandidates(
@@ -84,13 +45,14 @@ function listCandidates(
   const all = backups.flatMap((backup) => {
     const ledger = parseLedger(backup.ledger);
     const isMissing = !fs.existsSync(backup.table);
-    return ledger ? { ...compare(ledger, bytes, encoding), backup, isMissing } : [];
+    return ledger ? { ...compareWithLedger(ledger, bytes, encoding), backup, isMissing } : [];
   });
   // A crash while the backups were being renumbered can leave a second copy of a ledger.
   const isLeftover = ({ isMissing, ledger }: Candidate): boolean =>
     isMissing && all.some((other) => !other.isMissing && isDeepStrictEqual(other.ledger, ledger));
   const digest = digestOf(bytes);
-  const isExact = ({ ledger }: Candidate): number => Number(ledger.tableDigest === digest);
+  const isExact = ({ ledger, backup }: Candidate): number =>
+    isMarkedCopy(bytes, backup) ? 2 : Number(ledger.tableDigest === digest);
   return all
     .filter((candidate) => candidate.distance < Infinity && !isLeftover(candidate))
     .toSorted(
@@ -154,7 +116,8 @@ export function findRestore(
   encoding: string | undefined,
 ): { ledger: Ledger | undefined; restore?: Restore } {
   const bytes = readBytes(files.table);
-  const current = saved && bytes?.some(Boolean) ? compare(saved, bytes, encoding) : undefined;
+  const current =
+    saved && bytes?.some(Boolean) ? compareWithLedger(saved, bytes, encoding) : undefined;
   const backups = listBackups(files.table);
   if (saved?.backupOf) {
     const editCount = current?.distance ?? 0;
@@ -165,13 +128,16 @@ export function findRestore(
     );
   }
   const missingCount = backups.filter(({ table }) => !fs.existsSync(table)).length;
-  if (!bytes?.some(Boolean) || (current?.distance === 0 && missingCount === 0))
-    return { ledger: saved };
+  if (!bytes?.some(Boolean)) return { ledger: saved };
+  const isUntouched = saved?.tableDigest === digestOf(bytes);
+  const copied = isUntouched ? [] : backups.filter((backup) => isMarkedCopy(bytes, backup));
+  if (current?.distance === 0 && missingCount + copied.length === 0) return { ledger: saved };
   // Without a ledger, there's nothing to compare an edited table with.
   const distance = current?.distance ?? 0;
   const closer = listCandidates(backups, bytes, encoding).filter(
     (candidate) =>
       (candidate.distance < distance ||
+        copied.includes(candidate.backup) ||
         // Several missing tables have probably been deleted, not renamed.
         (candidate.distance === distance && candidate.isMissing && missingCount === 1)) &&
       // A run that crashed right after its backup has left nothing to undo.
@@ -186,13 +152,15 @@ export function findRestore(
   if (!best) return { ledger: saved };
   const { backup, isMissing: wasRenamed } = best;
   const digest = best.ledger.tableDigest;
-  if (!wasRenamed && (best.distance > 0 || seemsTyped(bytes, best.ledger, current)))
+  const isCertain = wasRenamed || copied.includes(backup);
+  if (!isCertain && (best.distance > 0 || seemsTyped(bytes, best.ledger, current)))
     return { ledger: saved, restore: { kind: 'similar', digest } };
   const isRival = ({ ledger }: Candidate): boolean =>
     ledger.tableDigest === digest && !hasSameFacts(ledger, best.ledger);
   const sharedDigest = !wasRenamed && closer.some(isRival) ? digest : undefined;
   const ledger = adopt(best.ledger);
   if (ledger && saved) keepUndoneScores(ledger, saved);
-  const restore = { backup: backup.table, wasRenamed, undone: saved, sharedDigest };
+  if (ledger && saved && !isCertain) ledger.undoneGrades = listUndoneGrades(ledger, saved);
+  const restore = { backup: backup.table, isCertain, undone: saved, sharedDigest };
   return { ledger, restore: { kind: 'table', ...restore } };
 }

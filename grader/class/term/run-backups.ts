@@ -11,6 +11,7 @@ import {
 } from './backups.ts';
 import { writeWithLedger } from './ledger-file.ts';
 import { digestOf, type Ledger } from './ledger.ts';
+import { markBackups, removeMark } from './mark-backups.ts';
 import type { GradingSession } from './open-session.ts';
 
 /** Hashes a run's assignments, flags and submissions. */
@@ -31,6 +32,7 @@ export class RunBackups {
   #edited: TableState | undefined;
   #count = 0;
   #isPrepared = false;
+  #hasNewBackup = false;
 
   constructor(session: GradingSession) {
     const { oldLedger, bytes, restore } = session;
@@ -42,7 +44,8 @@ export class RunBackups {
     const { unfinishedRun, tableDigest } = oldLedger;
     if (unfinishedRun?.id === this.#runId && tableDigest === digestOf(bytes ?? '') && !restore)
       this.#count = unfinishedRun.backupCount;
-    else if (bytes?.some(Boolean)) this.#start = { bytes, ledger };
+    else if (bytes?.some(Boolean))
+      this.#start = { bytes: restore ? removeMark(bytes, ledger) : bytes, ledger };
     else if (ledger.backupOf === 'ledger') this.#start = rebuildState(ledger);
   }
 
@@ -83,6 +86,7 @@ export class RunBackups {
       ...addBackup(files.table, state, BACKUP_COUNT + this.#count + (isAsked ? 1 : 0)),
     );
     this.#count++;
+    this.#hasNewBackup = true;
   }
 
   /** Call before each write. Makes a backup if the write changes anything. @throws UsageError */
@@ -96,5 +100,13 @@ export class RunBackups {
       this.#add(this.#edited);
       this.#edited = undefined;
     }
+  }
+
+  /** Call after each write. A new backup is marked at once, in case the run is interrupted. */
+  afterWrite(isComplete: boolean): void {
+    const { files, list, restore } = this.#session;
+    if (this.#hasNewBackup || (isComplete && (this.#count > 0 || restore)))
+      markBackups(files, list.roster?.sheet.encoding);
+    this.#hasNewBackup = false;
   }
 }

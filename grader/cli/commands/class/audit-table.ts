@@ -15,7 +15,12 @@ import {
   listTakenTitles,
   type ColumnInputs,
 } from '../../../class/audit/audit-columns.ts';
-import { auditDecisions, type DecisionInputs } from '../../../class/audit/audit-decisions.ts';
+import {
+  auditDecisions,
+  describeWaitingRows,
+  type DecisionInputs,
+} from '../../../class/audit/audit-decisions.ts';
+import { askAboutUndoneGrades } from '../../../class/term/undone-grades.ts';
 import { readAuditedTable, type AuditedCell } from '../../../class/audit/read-cells.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { readNumber, showKey } from '../../../class/tables/cells.ts';
@@ -117,6 +122,7 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
   const describeReported = (): string =>
     JSON.stringify([
       session.ledger.seenDecisions?.length,
+      session.ledger.undoneGrades,
       session.ledger.students.map(({ reportedConflicts }) => reportedConflicts),
     ]);
   const reported = describeReported();
@@ -125,6 +131,7 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
     ...askAboutColumns(run, audited),
     ...askAboutRevertedEdits(cells),
     ...auditDecisions({ ...run, grades }),
+    ...askAboutUndoneGrades(session.ledger),
   ];
   const lines = [
     ...describeHiddenColumns(run, audited),
@@ -134,6 +141,11 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
       '',
     ),
     ...describeImport(listImportChanges(cells, session), cells),
+    ...listSection(
+      'These decisions are for other columns, and apply only when you grade those',
+      describeWaitingRows(run),
+      '',
+    ),
     ...describeBlocked(blocked),
     ...listSection(
       "? This run's inputs don't explain these cells. Check them before you import",

@@ -2,10 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { formatCount } from '../../../formats/text/format-count.ts';
-import { isSameCell } from '../../../class/tables/cells.ts';
-import { isPlaceholder } from '../../../class/tables/statuses.ts';
 import { listBackups, nameUndone } from '../../../class/term/backups.ts';
-import { digestOf, type Ledger, type StudentRecord } from '../../../class/term/ledger.ts';
+import { parseLedger } from '../../../class/term/ledger-file.ts';
 import type { GradingSession } from '../../../class/term/open-session.ts';
 
 /** Says that the restore was noticed. Printed before grading. */
@@ -19,14 +17,14 @@ export function describeRestore({ restore, files }: GradingSession): string[] {
       `! You restored ${name}, a backup without a ledger. No run is undone, and the cells that ` +
         'differ from the latest table now count as manual grades.',
     ];
-  const { wasRenamed, undone } = restore;
+  const { isCertain, undone } = restore;
   const undoneTable = nameUndone(files.table).table;
   return [
     restore.backup === undoneTable
       ? `You restored ${name}, which reverses your last restore.`
       : `You restored ${name}, so the runs since that backup are undone.` +
         (undone ? ` To get them back, restore ${path.basename(undoneTable)}.` : ''),
-    ...(wasRenamed
+    ...(isCertain
       ? []
       : [
           '  If you only typed the earlier grades into the table, set them in the decisions file ' +
@@ -38,28 +36,6 @@ export function describeRestore({ restore, files }: GradingSession): string[] {
   ];
 }
 
-/** Whether this run has put back every grade that the restore replaced, for the same reasons. */
-function isRedone({ before, ledger }: GradingSession, undone: Ledger): boolean {
-  const undoneRecords = new Map(undone.students.map((record) => [record.number, record]));
-  const keys = ledger.columnKeys.filter((key) => key !== ledger.remarksColumnKey);
-  const explain = ({ grades }: StudentRecord, key: string): string =>
-    grades.flatMap(({ columnKey, remarks }) => (columnKey === key ? remarks : [])).join();
-  const replaced = [...before.rows].flatMap(([record, { cells = {} }]) => {
-    const old = undoneRecords.get(record.number);
-    if (!old) return [];
-    return keys
-      .filter(
-        (key) => !isPlaceholder(cells[key] ?? '') && !isSameCell(cells[key], old.savedRow[key]),
-      )
-      .map(
-        (key) =>
-          isSameCell(record.savedRow[key], old.savedRow[key]) &&
-          explain(record, key) === explain(old, key),
-      );
-  });
-  return replaced.length > 0 && replaced.every(Boolean);
-}
-
 /** Asks about a restore that can't be told from an edit, or from a different restore. */
 export function askAboutRestore(session: GradingSession): string[] {
   const { restore, files } = session;
@@ -67,7 +43,10 @@ export function askAboutRestore(session: GradingSession): string[] {
   // This run may have renumbered the backups.
   const findNames = (digest: string): string[] =>
     listBackups(files.table)
-      .filter(({ table }) => fs.existsSync(table) && digestOf(fs.readFileSync(table)) === digest)
+      .filter(({ table }) => restore?.kind !== 'table' || table !== nameUndone(files.table).table)
+      .filter(
+        ({ table, ledger }) => fs.existsSync(table) && parseLedger(ledger)?.tableDigest === digest,
+      )
       .map(({ table }) => path.basename(table));
   if (restore?.kind === 'similar')
     return [
@@ -81,17 +60,11 @@ export function askAboutRestore(session: GradingSession): string[] {
         "which were kept as your edits. If you didn't make them, don't import the table. Restore " +
         "that backup's table too, and rerun the command.",
     ];
-  if (restore?.kind !== 'table') return [];
-  if (restore.sharedDigest !== undefined)
+  if (restore?.kind === 'table' && restore.sharedDigest !== undefined)
     return [
       `? ${findNames(restore.sharedDigest).join(' and ')} have the same table but different ` +
         `ledgers, and this run used the newest. To use an older one, rename it to ${name}, and ` +
         'rerun the command.',
     ];
-  return !restore.wasRenamed && restore.undone && isRedone(session, restore.undone)
-    ? [
-        '? This run brought back the grades that you had undone. If you want the earlier ones, ' +
-          'set them in the decisions file, or restore the backup again and correct the command.',
-      ]
-    : [];
+  return [];
 }

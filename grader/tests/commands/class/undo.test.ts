@@ -73,25 +73,51 @@ test('a run that changes nothing makes no backup, whichever lab came last', asyn
   expect(listBackups()).toEqual(['grades.before.csv']);
 });
 
-test.each(['rename', 'copy both'])(
-  '%s undoes a run that changed only the ledger',
-  async (method) => {
-    const { grade, restore } = await start();
-    await grade(5, 7);
-    restore[method]();
-    expect(await grade(2, 8)).toMatchObject(undone('8,,'));
-  },
-);
-
-test('a copy of a table that two backups share needs review', async () => {
+test.each(METHODS)('%s undoes a run that changed only the ledger', async (method) => {
   const { grade, restore } = await start();
   await grade(5, 7);
-  await grade(6, 9);
-  restore.copy('before-2');
-  expect(await grade(2, 8)).toMatchObject(asked('grades.before.csv and grades.before-2.csv have'));
-  restore.rename('before-2');
-  expect(await grade(2)).toMatchObject(undone('8,,'));
+  restore[method]();
+  expect(await grade(2, 8)).toMatchObject(undone('8,,'));
 });
+
+test('a run that changes a cell leaves an exact copy of the previous table', async () => {
+  const { grade, at } = await start();
+  const previous = fs.readFileSync(at('csv'));
+  await grade(2, 9);
+  expect(fs.readFileSync(at('before.csv'))).toEqual(previous);
+});
+
+test('a copy undoes two runs whose changes to the table cancel out', async () => {
+  const { grade, restore } = await start();
+  await grade(5, 9);
+  await grade(6, 7);
+  restore.copy('before-2');
+  expect(await grade(2, 8)).toMatchObject(undone('8,,'));
+  expect((await grade(2)).said).not.toContain('undone');
+});
+
+test('resaving the table after a run that changed only the ledger undoes nothing', async () => {
+  const { grade, rewrite } = await start();
+  for (const day of [5, 2]) {
+    rewrite((text) => `${text}\r\n`);
+    expect(await grade(day, 12 - day)).toMatchObject({ code: 0, cells: ['7,,', ',,'] });
+  }
+});
+
+test.each([7, 9])(
+  'a copy of a table that two backups share needs review (%i points)',
+  async (points) => {
+    const { grade, restore } = await start();
+    await grade(5, 7);
+    await grade(6, points);
+    restore.copy('before-2');
+    expect(await grade(2, 8)).toMatchObject(
+      asked('grades.before.csv and grades.before-2.csv have'),
+    );
+    restore.rename('before-2');
+    expect(await grade(2)).toMatchObject(undone('8,,'));
+  },
+);
 
 const giveBoThree = (text: string): string => text.replace('Bo,bo,', 'Bo,bo,3');
 
@@ -130,6 +156,15 @@ test('typing the earlier grade back needs review if the run replaces it', async 
   expect(await grade(2)).toMatchObject(asked('brought back the grades'));
 });
 
+test('typing the earlier grade back needs review once if a later run replaces it', async () => {
+  const { grade, edit } = await start();
+  await grade(2, 9);
+  edit('ada', '7');
+  expect(await grade(3, 5, 'bo')).toMatchObject(undone('7,5,'));
+  expect(await grade(2)).toMatchObject(asked('brought back the grades'));
+  expect((await grade(2)).code).toBe(0);
+});
+
 test('an earlier grade that is typed in a spreadsheet program is kept', async () => {
   const { grade, edit, rewrite } = await start();
   await grade(2, 9);
@@ -145,12 +180,12 @@ test("clearing a blocking value isn't a restore, but renaming the backup is", as
     [true, '7,,'],
   ]) {
     const { grade, lab, restore, at } = await start();
+    const cleared = fs.readFileSync(at('csv'));
     lab.cells['bo'] = '0';
     expect(await grade(2, 5, 'bo')).toMatchObject(asked('block 1 score'));
     delete lab.cells['bo'];
-    // The table with that cell cleared is exactly the backup.
     if (isRenamed) restore.rename();
-    else fs.copyFileSync(at('before.csv'), at('csv'));
+    else fs.writeFileSync(at('csv'), cleared);
     expect(await grade(1)).toMatchObject({ code: 0, cells: [cells, ',,'] });
   }
 });
@@ -233,6 +268,16 @@ test('an interrupted run and its resumption are undone together', async () => {
   expect([(await grade(2)).cells[0], listBackups()]).toEqual(['9,5,', ['grades.before.csv']]);
   restore.rename();
   expect(await grade(1)).toMatchObject(undone('7,,'));
+});
+
+test('a copy undoes a run that was interrupted before its first grade', async () => {
+  const { top, run, grade, restore } = await start();
+  writeFiles(top, upload(5, 7));
+  await expect(
+    run({ download: 'day5', runTasks: () => Promise.reject(new Error('interrupted')) }),
+  ).rejects.toThrow('interrupted');
+  restore.copy();
+  expect(await grade(2, 8)).toMatchObject(undone('8,,'));
 });
 
 test('a first run has no backup, even if it was resumed', async () => {
@@ -320,7 +365,8 @@ test.each([false, true])('a crash leaves matching pairs (after a restore: %s)', 
     writeFiles(top, Object.fromEntries(files));
     for (const name of listBackups()) {
       const ledger = fs.readFileSync(`${top}/${name.replace(/csv$/, 'ledger.json')}`, 'utf8');
-      expect(JSON.parse(ledger).table).toBe(digestOf(fs.readFileSync(`${top}/${name}`)));
+      const unmarked = fs.readFileSync(`${top}/${name}`, 'utf8').replace(/\r\n\r\n$/, '');
+      expect(JSON.parse(ledger).table).toBe(digestOf(unmarked));
     }
     expect(await grade(7)).toMatchObject({ code: 0, cells: [`${ada},5,`, ',,'] });
     const scores = ['before', 'before-2', 'before-3', 'before-4', 'before-5'].map((backup) =>

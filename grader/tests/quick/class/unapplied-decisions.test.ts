@@ -182,3 +182,16 @@ test('the rows of lab1.decisions.csv need review if the table is lab1.xls', asyn
   await grade('lab1.csv');
   expect((await grade('lab1.xls')).code).toBe(0);
 });
+
+test.each([',ada,why,lab1,,+1', ',ada,why,lab1,2026-03-09'])(
+  'runs for a different lab list the row %s until its own lab is graded',
+  async (row) => {
+    const { run, decide } = await startTerm('Canvas');
+    decide(row);
+    const waiting = { code: 0, said: expect.stringMatching(/Line 2 .*grade lab1 again/) };
+    expect(await run({ ...LAB2, column: 'MapReduce' })).toMatchObject(waiting);
+    expect(await run(LAB2)).toMatchObject(waiting);
+    await run();
+    expect((await run(LAB2)).said).not.toContain('Line 2');
+  },
+);

@@ -1,0 +1,51 @@
+/** Measures how far a table is from the one that a ledger describes. */
+import { UsageError } from '../../engine/base/usage-error.ts';
+import { isSameCell, readNumber } from '../tables/cells.ts';
+import { digestOf, type Ledger, type StudentRecord } from './ledger.ts';
+import { readEdits } from './read-edits.ts';
+
+export type Comparison = {
+  readonly ledger: Ledger;
+  /** The ledger, with the table's differences recorded as edits. */
+  readonly edited: Ledger;
+  /** The number of cells, rows and columns that differ, or Infinity if they can't be compared. */
+  readonly distance: number;
+};
+
+/** Whether a manual grade was cleared to get the score instead, which is no sign of a restore. */
+const wasUnblocked = ({ savedRow, grades }: StudentRecord, key: string, old = ''): boolean =>
+  !savedRow[key] &&
+  grades.some(
+    ({ columnKey, score }) => columnKey === key && score !== undefined && score !== readNumber(old),
+  );
+
+export function compareWithLedger(
+  ledger: Ledger,
+  bytes: Buffer,
+  encoding: string | undefined,
+): Comparison {
+  if (ledger.tableDigest === digestOf(bytes)) return { ledger, edited: ledger, distance: 0 };
+  const edited = structuredClone(ledger);
+  const oldRows = edited.students.map(({ savedRow }) => savedRow);
+  try {
+    if (!readEdits(edited, bytes, encoding)) return { ledger, edited, distance: Infinity };
+  } catch (error) {
+    if (error instanceof UsageError) return { ledger, edited, distance: Infinity };
+    throw error;
+  }
+  const shared = edited.columnKeys.filter((key) => ledger.columnKeys.includes(key));
+  const identifying = new Set([...ledger.layout.ids, ...ledger.layout.name]);
+  const keys = shared.filter((key) => !identifying.has(key));
+  let distance = ledger.columnKeys.length + edited.columnKeys.length - 2 * shared.length;
+  for (const [i, record] of edited.students.entries()) {
+    const { savedRow } = record;
+    const old = oldRows[i];
+    // `readEdits` replaces the saved row of every student who is still in the table.
+    if (!old || old === savedRow) distance += Math.min(1, Object.keys(savedRow).length);
+    else
+      distance += keys.filter(
+        (key) => !isSameCell(old[key], savedRow[key]) && !wasUnblocked(record, key, old[key]),
+      ).length;
+  }
+  return { ledger, edited, distance };
+}
