@@ -49,7 +49,7 @@ const defineTier = (name: string, settings: TestUserConfig): { test: TestUserCon
 
 /** Start the slow files first, so that no core sits idle at the end of a run. */
 const SLOW_FILE =
-  /\/(by-release|correct|cheats|mutants|starting-points|package|same-as-node|keeping|inspect)[/.]/;
+  /\/(by-release|stored-data|correct|cheats|mutants|starting-points|package|same-as-node|keeping|inspect)[/.]/;
 
 class SlowFilesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

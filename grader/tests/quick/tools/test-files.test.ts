@@ -12,7 +12,7 @@ test.each([
   ['programs/labs/digests', labs],
   ['programs/labs/mutants', labs],
   ['programs/labs/starting-points', labs],
-  ['commands/releases/by-release', listReleases()],
+  ['commands/releases/by-release', listReleases().filter((release) => !isInBetween(release))],
   ['releases', listReleases().filter(isInBetween)],
 ])('%s has a test file for each of %j', (folder, ids) => {
   for (const id of ids) {

@@ -15,8 +15,8 @@ const LIKE_NODE_MODULES = 'grader/engine/install/like-node/node_modules';
 export class UpdatedClone {
   readonly folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'updated-')));
   /** The user's files from the release. */
-  readonly files: readonly string[];
-  readonly #release: string;
+  files: readonly string[];
+  #release: string;
 
   constructor(release: string) {
     const filter = (file: string): boolean => !/^(tests|node_modules)$/.test(path.basename(file));
@@ -39,11 +39,17 @@ export class UpdatedClone {
     return fs.readFileSync(this.path(file), 'utf8');
   }
 
-  /** Restores the files recorded from the release. */
-  reset(): void {
+  /** Restores the files recorded from the release, or replaces them with a different release's. */
+  reset(release: string = this.#release): void {
+    for (const file of release === this.#release ? [] : this.files) {
+      const original = path.join(ROOT, file);
+      if (fs.existsSync(original)) fs.cpSync(original, this.path(file));
+      else fs.rmSync(this.path(file), { force: true });
+    }
     for (const folder of ['.grades', 'released'])
       fs.rmSync(this.path(folder), { recursive: true, force: true });
-    unpackRelease(this.#release, this.folder);
+    this.#release = release;
+    this.files = unpackRelease(release, this.folder);
   }
 
   /** Plants the bug that produced the saved failures. */

@@ -1,3 +1,3 @@
-import { testRelease } from '../test-release.ts';
+import { testProgramsAndUpdates } from '../test-release.ts';
 
-testRelease('1.6.0');
+testProgramsAndUpdates('1.6.0');

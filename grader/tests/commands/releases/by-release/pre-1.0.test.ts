@@ -1,3 +1,3 @@
-import { testRelease } from '../test-release.ts';
+import { testProgramsAndUpdates } from '../test-release.ts';
 
-testRelease('pre-1.0');
+testProgramsAndUpdates('pre-1.0');

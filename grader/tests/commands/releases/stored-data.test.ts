@@ -1,5 +1,6 @@
+/** Opens every release's stored files with the current course. */
 import fs from 'node:fs';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeEach, describe, expect, test } from 'vitest';
 import { readJournals } from '../../../../labs/harness/real/journal-file.ts';
 import { GradeJob, gradeJob } from '../../../class/grading/grade-job.ts';
 import { useQueuedSuite } from '../../../class/queue/queued-suite.ts';
@@ -7,12 +8,13 @@ import { unpack } from '../../../class/queue/wire.ts';
 import { parseCsv } from '../../../class/tables/csv.ts';
 import { readSavedFailure } from '../../../engine/saved/failure-format.ts';
 import { LABS } from '../../../labs/index.ts';
-import { IS_FULL_RUN, isTested } from '../../support/tested-labs.ts';
+import { IS_FULL_RUN, isTested, isTestedRelease } from '../../support/tested-labs.ts';
 import {
   CLASS_WITH_COLUMNS,
   CLASS_WITH_DECISIONS,
   JOB_ADDRESS,
   LEGACY_SALTED_CLASS,
+  listReleases,
   OFFICIAL_GRADE,
   OFFICIAL_REPORT_FILE,
   QUEUE_JOB_FILE,
@@ -29,8 +31,11 @@ import { UpdatedClone } from '../../support/releases/updated-clone.ts';
 /** A class table without its remarks, whose wording may change. */
 const scores = (text: string) => text.split('\n').map((row) => row.split(',').slice(0, 2));
 
-/** Registers the tests that open a release's stored files with the current course. */
-export function testStoredData(release: string): void {
+// The releases share a clone, so that each command is bundled only once.
+const clone = new UpdatedClone('pre-1.0');
+afterAll(() => clone.remove());
+
+describe.each(listReleases().filter(isTestedRelease))('%s: stored data', (release) => {
   const words = readList(release, 'words');
   // CI treats skipped tests as failures, so don't register tests for commands the release lacked.
   const ifOffered = (command: string) => words.filter((word) => word === `command ${command}`);
@@ -38,10 +43,7 @@ export function testStoredData(release: string): void {
   const since130 = words.filter((word) => word === 'flag grade --like-node');
   const isSince150 = OFFICIAL_REPORT_FILE in readArchive(release);
   const since150 = isSince150 ? [release] : [];
-  let clone: UpdatedClone;
-  beforeAll(() => void (clone = new UpdatedClone(release)));
-  beforeEach(() => clone.reset());
-  afterAll(() => clone.remove());
+  beforeEach(() => clone.reset(release));
 
   test.runIf(isTested('lab1'))('progress shows its scores, even after grading again', async () => {
     const before = await clone.type('progress');
@@ -327,4 +329,4 @@ export function testStoredData(release: string): void {
       expect([code, fs.readFileSync(file)]).toEqual([2, bytes]);
     },
   );
-}
+});

@@ -1,3 +1,0 @@
-import { testRelease } from '../test-release.ts';
-
-testRelease('1.2.0');
