@@ -1,4 +1,4 @@
-/** All figures in the notes. `npm run check -- --fix` writes them to `notes/figures/`. */
+/** All drawings in the course. `npm run check -- --fix` writes them to `notes/figures/`. */
 import { BACKUP_FIGURES } from './backups.ts';
 import { CALL_FIGURES } from './calls.ts';
 import { drawAmdahl, drawCapacity } from './charts.ts';
@@ -12,6 +12,7 @@ import { RAFT_FIGURES } from './raft.ts';
 import { REGISTER_FIGURES } from './register.ts';
 import type { Figures } from './shapes.ts';
 import { SHARD_FIGURES } from './shards.ts';
+import { SYSTEM_FIGURES } from './systems.ts';
 
 /** @param playOutput returns what `npm run play` prints with these arguments */
 export async function drawFigures(
@@ -31,5 +32,6 @@ export async function drawFigures(
     ...REGISTER_FIGURES,
     ...PAXOS_FIGURES,
     ...BACKUP_FIGURES,
+    ...SYSTEM_FIGURES,
   };
 }
