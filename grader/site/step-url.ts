@@ -24,6 +24,8 @@ export function findStepUrl(
   const editor = findLabPage(pages, lab, 'editor');
   if (editor) return `${editor.file}#step-${step.id}`;
   const headings = [...(assignment.text?.headings.values() ?? [])];
-  const place = headings.find(({ text }) => text.startsWith(`Part ${step.id.charAt(0)}`));
+  const place =
+    headings.find(({ text }) => text.startsWith(`Step ${name}:`)) ??
+    headings.find(({ text }) => text.startsWith(`Part ${step.id.charAt(0)}`));
   return `${assignment.file}${place ? `#${place.anchor}` : ''}`;
 }

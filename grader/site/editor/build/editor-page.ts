@@ -76,8 +76,8 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
     <div class="text" id="step" tabindex="0">
       <div id="finish"></div>
       <div id="task"></div>
-      ${renderPapers(sections)} ${notes}
-      ${parts.map((one) => html`<div data-part="${findPart(one)}">${one.content}</div>`)}
+      ${renderPapers(sections)}
+      ${parts.map((one) => html`<div data-part="${findPart(one)}">${one.content}</div>`)} ${notes}
     </div>
     <div class="text" id="lab" tabindex="0">${others.map(({ content }) => content)}</div>
     <div class="text" id="rules" tabindex="0">${rules}</div>

@@ -9,7 +9,7 @@ import {
 import { STEP_STYLES } from '../text/step-styles.ts';
 import { listOldSteps } from '../work/passes.ts';
 import { button, createPiece, find, html, type Act } from './elements.ts';
-import { copyRequirements } from './step-requirements.ts';
+import { takeStepSections } from './step-sections.ts';
 import { setStepUrl } from './step-url.ts';
 
 type Tab = 'step' | 'lab' | 'rules' | 'run';
@@ -38,6 +38,8 @@ export class Guide {
   readonly #place: EditorContext;
   /** Each step's hints, detached from the DOM until the student asks for them. */
   readonly #hints = new Map<string, HTMLDetailsElement>();
+  /** The text of each step's card, detached from the DOM while a different step is shown. */
+  readonly #sections = new Map<string, readonly Element[]>();
   readonly #hint = button('Hint', () => this.showHint(), { id: 'hint' });
   /** Hints for the latest failure, which are shown before the step's general hints. */
   #failure: { readonly step: string; readonly hints: readonly HTMLElement[] } | undefined;
@@ -51,6 +53,12 @@ export class Guide {
     for (const name of find('guide').querySelectorAll('[data-part] > details > summary > b'))
       this.#hints.set(name.textContent, name.closest('details') as HTMLDetailsElement);
     for (const fold of this.#hints.values()) fold.remove();
+    for (const { id, steps } of place.lab.parts) {
+      const part = find('step').querySelector(`[data-part="${id}"]`);
+      if (!part) continue;
+      const ids = steps.map((step) => step.id);
+      for (const [step, blocks] of takeStepSections(part, ids)) this.#sections.set(step, blocks);
+    }
     for (const tab of TABS) find(`show-${tab}`).addEventListener('click', () => this.showTab(tab));
     find('steps').addEventListener('change', ({ target }) =>
       this.showStep((target as HTMLInputElement).value),
@@ -89,7 +97,7 @@ export class Guide {
       ...(task ? [html('p', {}, ...task.childNodes)] : []),
       ...(claims.length > 0 ? [html('p', {}, html('b', {}, 'Faults to claim: '), faults)] : []),
       ...(done ? [html('p', {}, html('b', {}, 'You are done when '), ...done.childNodes)] : []),
-      ...(row ? [copyRequirements(row, step)] : []),
+      html('div', { id: 'requirements' }, ...(this.#sections.get(step) ?? [])),
       this.#shownHints,
       this.#hint,
     );

@@ -31,6 +31,8 @@ function expectUpdate(student: Folder, total = 100): void {
   expect(updated).toEqual({ code: 0, out: expect.stringContaining(`to ${version}`) });
   expect(student.readAll()).toMatchObject(work);
   expect(readWorkspaceRecord(student.top)?.choices).toEqual(choices);
+  const figure = 'notes/figures/lab1-system.svg';
+  expect(student.read(figure)).toContain('<svg');
   expect(type(student, 'progress').out).toMatch(new RegExp(`Lab 1 .* 25/${total}`));
   const graded = type(student, 'grade', 'lab1a', '--json', '--jobs', '1');
   expect(JSON.parse(graded.out)).toMatchObject({ course: version, score: before.score });

@@ -207,6 +207,9 @@ describe('a handout', () => {
       'lab3-raft',
       'tsconfig.json',
     ]);
+    expect(listFiles(inTop('handout/notes/figures'))).toEqual(
+      listFiles(path.join(ROOT, 'notes/figures')),
+    );
     const { texts, sources } = await openWorkspace('handout');
     // Only the example scenarios ship as source, because `suite new` copies them.
     expect([...sources.keys()]).toEqual(

@@ -1,0 +1,33 @@
+/** Checks the layout that "Write an assignment" in docs/authoring.md describes. */
+import { describe, expect, test } from 'vitest';
+import { readSource } from '../../../site/course.ts';
+import { TESTED_LABS } from '../../support/tested-labs.ts';
+
+const LABS_WITH_PART_CONTRACTS = ['lab6', 'lab7'];
+
+describe.each(TESTED_LABS)('the assignment of $id', ({ id, folder, parts }) => {
+  // An old anchor may be anywhere, even between a step's hints and the next heading.
+  const text = readSource(`labs/${folder}/README.md`).replaceAll(/<a id="[^"]*"><\/a>/g, '');
+  const chapters = text.split(/^## /m);
+
+  test('opens with its figure, and ends with the appendix', () => {
+    expect(chapters[0]).toContain(`](../../notes/figures/${id}-system.svg)`);
+    expect(chapters.at(-1)).toMatch(/^Appendix: exact conditions\n/);
+  });
+
+  if (LABS_WITH_PART_CONTRACTS.includes(id)) return;
+
+  test.each(parts)('each step of part $id has a section that ends with its hints', (part) => {
+    const chapter = chapters.find((words) => words.startsWith(`Part ${part.id}:`)) ?? '';
+    const sections = chapter.split(/^### /m).filter((section) => section.startsWith('Step '));
+    const headings = sections.map((section) => section.split('\n')[0]);
+    expect(headings).toEqual(part.steps.map((step) => `Step ${step.id}: ${step.title}`));
+    for (const [index, { id: step }] of part.steps.entries()) {
+      const [body, ...hints] = sections[index].split('<details><summary><b>');
+      expect(body.match(/<details/g)?.length ?? 0, `folds in ${step}`).toBeLessThanOrEqual(1);
+      expect(hints).toEqual([expect.stringMatching(`^${step}</b>`)]);
+      const end = hints[0].slice(hints[0].indexOf('</details>'));
+      expect(end, `the end of ${step}`).toMatch(/^(<\/details>){2,}\s*$/);
+    }
+  });
+});
