@@ -15,7 +15,7 @@ export const transactionRuleTexts = [
   {
     id: 'tx/decided-before-told',
     sentence:
-      'A client tells a group to commit or abort only after that decision is in the directory.',
+      'A client sends commit only if the directory says commit, and abort only if it does not.',
     from: 'D2',
     note: `${TRANSACTIONS}#decide-once`,
     question: 'What does your clerk wait for before it sends a decision to a group?',
