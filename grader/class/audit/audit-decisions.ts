@@ -265,9 +265,6 @@ export function auditDecisions(run: DecisionInputs): string[] {
   for (const row of decisions.lines) seen.add(hashRow(row));
   // A manual grade may later replace an adjusted score on purpose.
   for (const row of applied) if (row.points) seen.add(hashRow(row, row.note, ...names));
-  for (const row of applied)
-    for (const column of columns)
-      if (appliesTo(row, column)) seen.add(hashRow(row, row.note, 'read', column.name));
   for (const { hash, mayBeRight } of open) if (mayBeRight) seen.add(hash);
   const ignored = decisions.ignoredColumns.filter((name) => !seen.has(digestOf(name)));
   for (const name of ignored) seen.add(digestOf(name));
@@ -289,25 +286,4 @@ export function auditDecisions(run: DecisionInputs): string[] {
       ? [`? The table didn't record ${files.decisions}. Pass --decisions every time.`]
       : []),
   ];
-}
-
-/**
- * Lists the rows for the table's other columns that no run for those columns has read. They need no
- * review, because a script may be about to grade those columns.
- */
-export function describeWaitingRows({
-  session,
-  decisions,
-}: Pick<DecisionInputs, 'session' | 'decisions'>): string[] {
-  const { ledger, columns, otherColumns } = session;
-  const seen = new Set(ledger.seenDecisions);
-  const shown = otherColumns.filter(
-    ({ key }) => ledger.columnKeys.includes(key) && columns.every((own) => own.key !== key),
-  );
-  return decisions.overrides.flatMap((row) =>
-    shown
-      .filter((column) => appliesTo(row, column))
-      .filter(({ name }) => !seen.has(hashRow(row, row.note, 'read', name)))
-      .map(({ name }) => `! ${row.location}: grade ${name} again before you import.`),
-  );
 }

@@ -70,6 +70,7 @@ const INCIDENTAL_FIELDS: ReadonlySet<string> = new Set([
   'backupOf',
   'unfinishedRun',
   'undoneGrades',
+  'decisionHashes',
   'writtenScores',
   'formerScores',
 ]);

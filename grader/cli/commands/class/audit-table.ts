@@ -15,11 +15,8 @@ import {
   listTakenTitles,
   type ColumnInputs,
 } from '../../../class/audit/audit-columns.ts';
-import {
-  auditDecisions,
-  describeWaitingRows,
-  type DecisionInputs,
-} from '../../../class/audit/audit-decisions.ts';
+import { auditDecisions, type DecisionInputs } from '../../../class/audit/audit-decisions.ts';
+import { noteChangedDecisions } from '../../../class/audit/changed-decisions.ts';
 import { askAboutUndoneGrades } from '../../../class/term/undone-grades.ts';
 import { readAuditedTable, type AuditedCell } from '../../../class/audit/read-cells.ts';
 import { quote } from '../../../class/submission/items.ts';
@@ -123,6 +120,7 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
     JSON.stringify([
       session.ledger.seenDecisions?.length,
       session.ledger.undoneGrades,
+      session.ledger.decisionHashes,
       session.ledger.students.map(({ reportedConflicts }) => reportedConflicts),
     ]);
   const reported = describeReported();
@@ -141,11 +139,7 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
       '',
     ),
     ...describeImport(listImportChanges(cells, session), cells),
-    ...listSection(
-      'These decisions are for other columns, and apply only when you grade those',
-      describeWaitingRows(run),
-      '',
-    ),
+    ...noteChangedDecisions(session, run.decisions),
     ...describeBlocked(blocked),
     ...listSection(
       "? This run's inputs don't explain these cells. Check them before you import",

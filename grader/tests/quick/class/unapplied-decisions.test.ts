@@ -183,15 +183,17 @@ test('the rows of lab1.decisions.csv need review if the table is lab1.xls', asyn
   expect((await grade('lab1.xls')).code).toBe(0);
 });
 
-test.each([',ada,why,lab1,,+1', ',ada,why,lab1,2026-03-09'])(
-  'runs for a different lab list the row %s until its own lab is graded',
+test.each([',ada,why,lab1,,+1', ',ada,why,Lab 1,2026-03-09'])(
+  'runs for a different lab mention a change to the row %s until its own lab is graded',
   async (row) => {
     const { run, decide } = await startTerm('Canvas');
     decide(row);
-    const waiting = { code: 0, said: expect.stringMatching(/Line 2 .*grade lab1 again/) };
+    const waiting = { code: 0, said: expect.stringMatching(/grade lab1 again/) };
     expect(await run({ ...LAB2, column: 'MapReduce' })).toMatchObject(waiting);
     expect(await run(LAB2)).toMatchObject(waiting);
     await run();
-    expect((await run(LAB2)).said).not.toContain('Line 2');
+    expect((await run(LAB2)).said).not.toContain('grade lab1 again');
+    decide();
+    expect(await run(LAB2)).toMatchObject(waiting);
   },
 );
