@@ -6,6 +6,7 @@
 import { SUBMISSION_FILE } from '../../loader/evaluate.ts';
 import type { RunTask, Task } from '../protocol.ts';
 import type { TaskOutcome } from '../task-outcome.ts';
+import type { Loop } from './guard-loops.ts';
 
 /** If no loop reaches the iteration limit in this time, the watchdog's location stands. */
 const MAX_PROBE_CPU_MS = 3000;
@@ -31,14 +32,17 @@ export async function locateEndlessLoop(
   const parser = await import('./guard-loops.ts').catch(() => undefined);
   if (!parser) return hang;
   const stackLines = listBundleLines(exceeded.stack);
-  const loops = parser
-    .findLoops(code)
-    .filter(({ firstLine, lastLine }) =>
-      stackLines.some((line) => firstLine <= line && line <= lastLine),
-    );
+  const isOnStack = ({ firstLine, lastLine }: Loop): boolean =>
+    stackLines.some((line) => firstLine <= line && line <= lastLine);
+  // A loop isn't on the stack while it awaits. With a large heap, there may be no stack at all.
+  const mayBeHidden = ({ start, end }: Loop): boolean =>
+    exceeded.node !== '' && (stackLines.length === 0 || code.slice(start, end).includes('await'));
+  const loops = parser.findLoops(code).filter((loop) => isOnStack(loop) || mayBeHidden(loop));
   if (loops.length === 0) return hang;
   const seeds = task.seeds.slice(finishedSeeds, finishedSeeds + 1);
-  const probe = { ...task, seeds, minSeeds: 1, maxCpuMs: MAX_PROBE_CPU_MS, stopsAtStall: false };
+  // If the stack shows no loop, there may be none to find, so don't wait long.
+  const stopsAtStall = stackLines.length > 0 && !loops.some(isOnStack);
+  const probe = { ...task, seeds, minSeeds: 1, maxCpuMs: MAX_PROBE_CPU_MS, stopsAtStall };
   const outcome = await run(parser.guardLoops(code, loops), probe);
   const caught = outcome.kind === 'hung' ? outcome.exceeded : undefined;
   // Ignore a long but finite loop that ran in an earlier event.
