@@ -18,6 +18,8 @@ const OPEN_TESTS = {
   // Runs are quick, but starting processes on a busy machine isn't.
   testTimeout: 120_000,
   runner: inCourse('grader/tools/vitest/open-test-runner.ts'),
+  // Without this, Node aborts when the runner interrupts an infinite loop inside a callback.
+  execArgv: ['--no-force-async-hooks-checks'],
   // In a workspace the course is a package, and Node can't load its TypeScript directly.
   server: { deps: { inline: [/\/node_modules\/partial-failure\//] } },
 };

@@ -4,6 +4,9 @@ import path from 'node:path';
 import { readPlainFile } from '../loader/plain-file.ts';
 import { findSkeleton } from '../loader/skeletons.ts';
 
+/** Matches the path of a lab part's open test file. Vite uses forward slashes even on Windows. */
+export const OPEN_TEST = /\/labs\/lab[^/]+\/[a-z]-[^/]+\.test\.ts$/;
+
 const NAMED_IMPORT = /^import \{([\w\s,]*)\} from ['"]\.\/([\w-]+\.ts)['"];?/gm;
 
 /** The browser editor can't delete a skeleton, so an empty file counts as removed too. */

@@ -1,9 +1,6 @@
 import path from 'node:path';
 import type { Plugin } from 'vitest/config';
-import { rewriteImports } from '../../engine/open-tests/rewrite-imports.ts';
-
-/** Matches the path of a lab part's open test file. Vite uses forward slashes even on Windows. */
-const OPEN_TEST = /\/labs\/lab[^/]+\/[a-z]-[^/]+\.test\.ts$/;
+import { OPEN_TEST, rewriteImports } from '../../engine/open-tests/rewrite-imports.ts';
 
 const RUNNER = path.join(import.meta.dirname, '../../engine/open-tests/table-runner.ts');
 

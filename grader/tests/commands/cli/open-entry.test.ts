@@ -12,7 +12,7 @@ import { editSource } from '../../../tools/edit-source.ts';
 function openTests(target: string, entry: string): string {
   const args = [path.join(ROOT, 'grader/start.mjs'), 'open', target, '--entry', entry];
   const env = { ...process.env, NO_COLOR: '1' };
-  return spawnSync(process.execPath, args, { encoding: 'utf8', env }).stdout;
+  return spawnSync(process.execPath, args, { encoding: 'utf8', env }).output.join('');
 }
 
 test('npm run open can test a program in another folder', () => {
@@ -36,4 +36,27 @@ test('a failing test is skipped while its step still has a TODO', () => {
     /\[step A3 is still a TODO .*: \S+client.ts:1\]/,
   );
   expect(openTests('lab1a', askOnce(''))).toContain('c1 breaks keeps-trying');
+});
+
+test.each([
+  // Lab 1's test runs the program in a scenario, while Lab 5's file imports it directly.
+  [
+    'lab1',
+    'client.ts',
+    'void (async () => { for (;;) await 0; })();',
+    /× .*A3: .*\n.*The test used 5 s of CPU time/,
+  ],
+  [
+    'lab5',
+    'balance.ts',
+    'for (const all = []; ; ) all.push(new Uint8Array(1e6).fill(1));',
+    /Loading this file .* 512 MiB/,
+  ],
+])('the open tests of %s fail if %s runs `%s`', (lab, file, loop, message) => {
+  const entry = handIn(findLab(lab), createTestFolder('my-program-'), {
+    change: (right) => ({ [file]: loop + right(file) }),
+  });
+  const output = openTests(`${lab}a`, entry);
+  expect(output).toMatch(message);
+  expect(output).toMatch(/Test Files +1 failed/);
 });
