@@ -79,7 +79,8 @@ export class EarlyExplanation {
     const first = findFirstFailure(this.#toGrade(rows), kit);
     if (!first || this.#mayBeUnwritten(first, rows)) return undefined;
     // Wait until all scenarios up to this part have run a seed: one may show the bug more clearly.
-    if (untried.some(({ part }) => part.id <= first.part)) return undefined;
+    const mayGetClearer = first.verdict !== 'hung';
+    if (mayGetClearer && untried.some(({ part }) => part.id <= first.part)) return undefined;
     this.#hasStarted = true;
     [this.#explained] = (await explain(this.#toGrade([first]))).rows;
     return { type: 'explained', grade: this.#toGrade(this.addTo(rows)) };

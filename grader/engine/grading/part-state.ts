@@ -1,4 +1,6 @@
 /** Predicates that describe a program's progress on a scenario or on a part of a lab. */
+import type { Part } from '../../kit/manifest.ts';
+import type { Grade } from './grade-result.ts';
 import type { PartScore, GradedScenario } from './score.ts';
 
 export const isPassed = ({ verdict }: GradedScenario): boolean => verdict === 'pass';
@@ -27,6 +29,16 @@ export function isUnimplementedPart(score: PartScore, parts: readonly PartScore[
 
 export const listUnimplementedParts = (parts: readonly PartScore[]): ReadonlySet<string> =>
   new Set(parts.filter((score) => isUnimplementedPart(score, parts)).map(({ part }) => part.id));
+
+/** Whether hangs ended grading before this part had a score. */
+export const isUnfinished = (
+  { id }: Part,
+  { unfinished = [] }: Pick<Grade, 'unfinished'>,
+): boolean => unfinished.some(({ part }) => part === id);
+
+/** Whether hangs ended grading before the total was known. Challenges aren't part of the total. */
+export const lacksTotal = (grade: Grade): boolean =>
+  grade.lab.parts.some((part) => !part.challenge && isUnfinished(part, grade));
 
 /** Whether every scenario of a part was graded and passed. */
 export const isComplete = ({ part, rows }: PartScore): boolean =>

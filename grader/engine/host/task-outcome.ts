@@ -23,7 +23,7 @@ export type TaskOutcome<T extends Task = RunTask> =
       readonly kind: 'broken';
       readonly error: string;
       readonly interruptedBy?: 'host' | 'budget';
-      /** The task set `stopsAtStall`, and was abandoned at a slow event. */
+      /** The task set `stopsAtStall`, and was abandoned at a slow event or the memory limit. */
       readonly hasStalled?: true;
     };
 

@@ -67,7 +67,7 @@ export function hideScenarios(grade: Grade, suite: HidingSuite, flag?: string): 
   const rows = show(grade.rows);
   const hidden = grade.rows.length - rows.length;
   const remark = `${hidden} scenario${hidden === 1 ? ' is' : 's are'} hidden but still scored.`;
-  const notGraded = explainNotGraded(grade);
+  const notGraded = explainNotGraded(grade, rows);
   return {
     ...grade,
     ...(notGraded !== undefined && { notGraded }),

@@ -1,20 +1,27 @@
+import type { Grade } from '../../engine/grading/grade-result.ts';
 import { sumScores, type PartScore } from '../../engine/grading/score.ts';
 import type { Lab } from '../../labs/index.ts';
 import { computeGradeStatus, type FinishedGrade } from './finished-grade.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 import { remarksOf } from './grade-report.ts';
 import { fewSeedsLines, nextStepLines } from './next-step.ts';
-import { formatScore } from './score-lines.ts';
-import { isComplete, isUnimplementedPart, isNotStarted } from '../../engine/grading/part-state.ts';
+import { formatScore, STOPPED_EARLY } from './score-lines.ts';
+import {
+  isComplete,
+  isUnimplementedPart,
+  isNotStarted,
+  isUnfinished,
+  lacksTotal,
+} from '../../engine/grading/part-state.ts';
 
 /** Formats the overview of all labs. */
 
 const NAME_WIDTH = 'Lab 7  Your own protocol'.length;
 const SCORE_WIDTH = '  100/100'.length;
 
-const formatSum = (parts: readonly PartScore[]): string => {
-  const { score, of } = sumScores(parts);
-  return `${score}/${of}`.padStart(SCORE_WIDTH);
+const formatSum = (grades: readonly Grade[]): string => {
+  const { score, of } = sumScores(grades.flatMap(({ parts }) => parts));
+  return (grades.some(lacksTotal) ? '?' : `${score}/${of}`).padStart(SCORE_WIDTH);
 };
 
 /** Formats a part's status, such as "A ✓", "B 12/30" or "C ·". */
@@ -28,12 +35,15 @@ const formatPart = (one: PartScore, parts: readonly PartScore[]): string => {
 export function labLine({ result, isSkeleton }: FinishedGrade, style: TerminalStyle): string {
   const { lab, rows, parts, buildErrors } = result;
   const name = `Lab ${lab.id.slice(3)}  ${lab.title}`.padEnd(NAME_WIDTH);
+  const finished = parts
+    .filter(({ part }) => !isUnfinished(part, result))
+    .map((score) => formatPart(score, parts));
   const progress =
     isSkeleton && rows.every(isNotStarted)
       ? 'not started'
-      : parts.map((one) => formatPart(one, parts)).join('  ');
+      : [...finished, ...(result.unfinished ? [STOPPED_EARLY] : [])].join('  ');
   const state = buildErrors ? "can't be loaded" : progress;
-  return `${style.bold(name)}${formatSum(parts)}   ${state}`;
+  return `${style.bold(name)}${formatSum([result])}   ${state}`;
 }
 
 /**
@@ -79,8 +89,8 @@ export function totalLines(
 ): string[] {
   const remarks = new Set(grades.flatMap(remarksOf));
   const results = grades.map(({ result }) => result);
-  const total = formatSum(results.flatMap(({ lab, parts }) => (lab.elective ? [] : parts)));
-  const electives = results.flatMap(({ lab, parts }) => (lab.elective ? parts : []));
+  const total = formatSum(results.filter(({ lab }) => !lab.elective));
+  const electives = results.filter(({ lab, parts }) => lab.elective && parts.length > 0);
   const extra = electives.length > 0 ? `   +${formatSum(electives).trim()} elective` : '';
   return [
     style.bold('Total'.padEnd(NAME_WIDTH) + total) + extra,

@@ -154,7 +154,8 @@ test('passing scenarios are listed for a single part, but not for a whole lab', 
   const rows = [{ id: '1a-first-call', title: 'a call returns.', verdict: 'pass', seeds: {} }];
   const both = [...rows, { ...rows[0], id: '1a-no-reply' }] as unknown as GradedScenario[];
   const parts = lab.parts.map((part) => ({ part, rows: both, score: 0, of: 0 }));
-  const list = (some: typeof parts): string => partLines(some, plain(100), false).join('\n');
+  const list = (some: typeof parts): string =>
+    partLines({ parts: some }, plain(100), false).join('\n');
   expect(list(parts.slice(0, 1))).toMatch(/✓ .* 1a-first-call/);
   expect(list(parts)).not.toContain('1a-first-call');
 });
@@ -163,7 +164,7 @@ test('rows stay aligned if a scenario is worth half a point', () => {
   const row = { id: '1a-x', title: 'it holds.', verdict: 'pass', seeds: {} };
   const rows = [0.5, 1].map((points) => ({ ...row, points, score: points }));
   const part = { part: lab.parts[0], rows, score: 1.5, of: 1.5 };
-  const [, half, whole] = partLines([part], plain(100), false);
+  const [, half, whole] = partLines({ parts: [part] }, plain(100), false);
   expect(half).toContain(' 0.5/0.5 ');
   expect(whole.indexOf('1a-x')).toBe(half.indexOf('1a-x'));
 });

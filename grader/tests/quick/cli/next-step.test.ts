@@ -109,13 +109,13 @@ test('scenarios of later parts are listed only in verbose mode', () => {
   const { parts } = gradeWith(['pass', 'fail', 'fail']).result;
   const [, partB] = parts;
   const countLines = (isVerbose: boolean): number =>
-    partLines(parts, { ...style, width: 100 }, isVerbose).length;
-  const listed = partLines(parts, style, false)
+    partLines({ parts }, { ...style, width: 100 }, isVerbose).length;
+  const listed = partLines({ parts }, style, false)
     .join(' ')
     .match(/\b1[a-z]-[\w-]+/g);
   expect(listed).toEqual(partB?.rows.map(({ id }) => id));
   expect(countLines(false)).toBeLessThan(parts.length + (partB?.rows.length ?? 0));
-  expect(partLines(parts, style, false)).toContainEqual(
+  expect(partLines({ parts }, style, false)).toContainEqual(
     expect.stringMatching(`^· Part C .* still to do`),
   );
   expect(countLines(true)).toBe(parts.length + parts.flatMap(({ rows }) => rows).length);
@@ -144,14 +144,14 @@ test('a score says what it covers, and whether results were cached', async () =>
 test('a part with a single scenario still gets a summary line', () => {
   const [{ part, rows }] = gradeWith(['pass']).result.parts as [PartScore];
   const one = { part, rows: rows.slice(0, 1), score: 1, of: 1 };
-  expect(partLines([one], style, false)).toHaveLength(1);
+  expect(partLines({ parts: [one] }, style, false)).toHaveLength(1);
   const small = { ...one, part: { ...part, scenarios: part.scenarios.slice(0, 1) } };
-  expect(partLines([small], style, false)[0]).toMatch(/^✓ Part A .* 1 of 1 scenario /);
+  expect(partLines({ parts: [small] }, style, false)[0]).toMatch(/^✓ Part A .* 1 of 1 scenario /);
 });
 
 test("a failing challenge isn't shown as required work", () => {
   const { parts } = gradeWith(['pass', 'pass', 'pass', 'pass', 'fail']).result;
-  expect(partLines(parts, style, false)).toContainEqual(
+  expect(partLines({ parts }, style, false)).toContainEqual(
     expect.stringMatching(`^· Part E .* 0 of ${parts[4]?.rows.length} scenarios`),
   );
 });

@@ -96,7 +96,7 @@ export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
     title: 'a program that hangs (Lab 3, a loop in propose)',
     grade: { args: ['lab3', '--entry', HANG], prints: /the program was stopped/ },
     against: LAB3,
-    limit: 1.5,
+    limit: 1,
   },
   'first-failure': {
     title: 'until the first failure is on the screen (Lab 3, rl-01)',
