@@ -1,4 +1,4 @@
-import { listTests, SEEDS_CUT, toJson, type ReportWriter } from './results.ts';
+import { listUnskippedTests, SEEDS_CUT, toJson, type ReportWriter } from './results.ts';
 
 const formatTime = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z');
 
@@ -13,7 +13,7 @@ const toNotice = (name: string, passed: boolean, message: string): object => ({
 /** Formats Classroom 50's `result.json`. Submission details come from environment variables. */
 export const writeClassroom50: ReportWriter = (report, { env, ended }) => {
   const { CLASSROOM = '', ASSIGNMENT = report.lab, COMMIT_URL = '' } = env;
-  const tests = listTests(report);
+  const tests = listUnskippedTests(report);
   const hidden = {
     score: report.score - tests.reduce((sum, { score }) => sum + score, 0),
     maxScore: report.of - tests.reduce((sum, { maxScore }) => sum + maxScore, 0),

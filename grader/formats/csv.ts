@@ -1,5 +1,11 @@
 import type { GradeReport } from '../engine/saved/grade-reports.ts';
-import { listProblems, listTests, SEEDS_CUT, type ReportWriter } from './results.ts';
+import {
+  listProblems,
+  listTests,
+  SEEDS_CUT,
+  type ReportWriter,
+  type TestResult,
+} from './results.ts';
 
 /** Matches a signed number with dots or commas as separators, or a lone placeholder dash. */
 const HARMLESS = /^[+-](\d+([.,]\d+)*|[.,]\d+)(e[+-]?\d+)? ?%? *$|^- *$/i;
@@ -17,6 +23,12 @@ export function formatCell(value: string | number, separator = ','): string {
 }
 
 const NOT_GRADED = 'not graded';
+
+function formatPassed({ passed, isSkipped, isNotGraded }: TestResult): string {
+  if (isNotGraded) return NOT_GRADED;
+  if (isSkipped) return 'skipped';
+  return passed ? 'yes' : 'no';
+}
 
 /**
  * Returns the cells of the total row. If the submission wasn't graded, the score is left empty so
@@ -38,7 +50,7 @@ export const writeCsv: ReportWriter = (report) =>
       one.id,
       one.isNotGraded ? '' : one.score,
       one.maxScore,
-      one.isNotGraded ? NOT_GRADED : one.passed ? 'yes' : 'no',
+      formatPassed(one),
       one.message,
     ]),
     [report.lab, '', 'total', ...totalCells(report)],

@@ -1,13 +1,25 @@
-import { listProblemTests, listTests, toJson, type ReportWriter } from './results.ts';
+import {
+  listProblemTests,
+  listTests,
+  toJson,
+  type ReportWriter,
+  type TestResult,
+} from './results.ts';
 
 /** The version of the Common Test Report Format (CTRF) that we output. */
 const SPEC_VERSION = '0.0.0';
+
+function toStatus({ passed, isSkipped, isBroken }: TestResult): string {
+  if (passed) return 'passed';
+  if (isSkipped) return 'skipped';
+  return isBroken ? 'other' : 'failed';
+}
 
 export const writeCtrf: ReportWriter = (report, { started, ended }) => {
   const problems = listProblemTests(report);
   const tests = [...problems, ...listTests(report)].map((one) => ({
     name: one.name,
-    status: one.passed ? 'passed' : one.isBroken && !problems.includes(one) ? 'other' : 'failed',
+    status: problems.includes(one) ? 'failed' : toStatus(one),
     duration: one.ms,
     suite: [report.lab, `part ${one.part}`],
     ...(one.message && { message: one.message }),
@@ -22,7 +34,7 @@ export const writeCtrf: ReportWriter = (report, { started, ended }) => {
         tests: tests.length,
         passed: count('passed'),
         failed: count('failed'),
-        skipped: 0,
+        skipped: count('skipped'),
         pending: 0,
         other: count('other'),
         start: started,

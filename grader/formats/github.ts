@@ -4,6 +4,7 @@ import {
   formatTotal,
   listProblems,
   listTests,
+  listUnskippedTests,
   SEEDS_CUT,
   toRepositoryPath,
   type ReportWriter,
@@ -47,7 +48,7 @@ function listAnnotations(report: GradeReport): Annotation[] {
     message,
     place: /^(.+?\.[cm]?[jt]s:\d+):/.exec(message)?.[1],
   }));
-  const failed = report.errors ? [] : listTests(report).filter(({ passed }) => !passed);
+  const failed = report.errors ? [] : listUnskippedTests(report).filter(({ passed }) => !passed);
   const failures = [...new Set(failed.map(identifyFailure))].map((key) => {
     const [first, ...others] = failed.filter((one) => identifyFailure(one) === key);
     const more = others.length > 0 ? ` (and ${others.length} more)` : '';
@@ -91,12 +92,14 @@ export const writeSummary: ReportWriter = (report) =>
     '',
     '| | points | scenario | |',
     '|---|---|---|---|',
-    ...listTests(report).map(({ passed, isNotGraded, score, maxScore, name, message }) => {
-      const cells = [
-        isNotGraded ? 'not graded' : `${score}/${maxScore}`,
-        escapeCell(name),
-        escapeCell(message),
-      ];
-      return `| ${[passed ? '✓' : '✗', ...cells].join(' | ')} |`;
-    }),
+    ...listTests(report).map(
+      ({ passed, isSkipped, isNotGraded, score, maxScore, name, message }) => {
+        const cells = [
+          isNotGraded ? 'not graded' : `${score}/${maxScore}`,
+          escapeCell(name),
+          escapeCell(message),
+        ];
+        return `| ${[passed ? '✓' : isSkipped ? 'skipped' : '✗', ...cells].join(' | ')} |`;
+      },
+    ),
   ].join('\n');

@@ -1,4 +1,4 @@
-import { describeReport, listTests, toJson, type ReportWriter } from './results.ts';
+import { describeReport, listUnskippedTests, toJson, type ReportWriter } from './results.ts';
 import { formatCostTitle } from '../kit/costs.ts';
 import type { GradeReport } from '../engine/saved/grade-reports.ts';
 
@@ -26,7 +26,7 @@ export const writeGradescope: ReportWriter = (report, { started, ended }) =>
     output_format: 'text',
     stdout_visibility: 'hidden',
     ...(report.notGraded !== undefined && { extra_data: { not_graded: true } }),
-    tests: listTests(report).map((one) => ({
+    tests: listUnskippedTests(report).map((one) => ({
       name: one.name,
       number: one.part,
       max_score: one.maxScore,

@@ -30,11 +30,12 @@ const seconds = (ms: number): string => (ms / 1000).toFixed(3);
 
 function writeTest(
   lab: string,
-  { id, name, part, passed, isBroken, message, ms }: TestResult,
+  { id, name, part, passed, isSkipped, isBroken, message, ms }: TestResult,
 ): string {
   const fields = { classname: `${lab}.${part}`, name, time: seconds(ms) };
   const tag = `    ${formatTag('testcase', fields)}`;
   if (passed) return `${tag}/>`;
+  if (isSkipped) return `${tag}>${formatTag('skipped', { message })}/></testcase>`;
   const kind = isBroken ? 'error' : 'failure';
   return `${tag}>${formatTag(kind, { message, type: id })}/></testcase>`;
 }
@@ -45,14 +46,17 @@ export const writeJunit: ReportWriter = (report) => {
   const counts = {
     name: report.lab,
     tests: all.length,
-    failures: all.filter(({ passed, isBroken }) => !passed && !isBroken).length,
+    failures: all.filter(({ passed, isSkipped, isBroken }) => !passed && !isSkipped && !isBroken)
+      .length,
     errors: all.filter(({ isBroken }) => isBroken).length,
     time: seconds(all.reduce((sum, { ms }) => sum + ms, 0)),
   };
+  // Only a suite has this attribute in the common schemas.
+  const skipped = all.filter(({ isSkipped }) => isSkipped).length;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `${formatTag('testsuites', counts)}>`,
-    `  ${formatTag('testsuite', counts)}>`,
+    `  ${formatTag('testsuite', { ...counts, skipped })}>`,
     ...all.map((one) => writeTest(report.lab, one)),
     ...(report.seedsCut ? [`    <system-out>${SEEDS_CUT}</system-out>`] : []),
     '  </testsuite>',

@@ -1,4 +1,10 @@
-import { describeReport, listProblems, listTests, toJson, type ReportWriter } from './results.ts';
+import {
+  describeReport,
+  listProblems,
+  listUnskippedTests,
+  toJson,
+  type ReportWriter,
+} from './results.ts';
 
 /** Formats PrairieLearn's `results.json`. An ungradable submission doesn't use up an attempt. */
 export const writePrairieLearn: ReportWriter = (report) =>
@@ -7,7 +13,7 @@ export const writePrairieLearn: ReportWriter = (report) =>
     ...(listProblems(report).length > 0 && { format_errors: listProblems(report) }),
     score: report.of === 0 ? 0 : report.score / report.of,
     message: describeReport(report),
-    tests: listTests(report).map((one) => ({
+    tests: listUnskippedTests(report).map((one) => ({
       name: one.id,
       description: one.name.slice(one.id.length + 2),
       points: one.score,

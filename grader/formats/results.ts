@@ -1,6 +1,7 @@
 import type { GradeReport } from '../engine/saved/grade-reports.ts';
 import { formatClaimAdvice } from '../kit/claims.ts';
 import { escapeLine } from '../engine/base/escape-control-chars.ts';
+import { LABS } from '../labs/index.ts';
 import { cutText } from '#harness';
 
 /** Information that a writer needs in addition to the report. */
@@ -20,6 +21,8 @@ export type TestResult = {
   readonly name: string;
   readonly part: string;
   readonly passed: boolean;
+  /** The scenario belongs to a challenge that the student hasn't started, so it didn't fail. */
+  readonly isSkipped: boolean;
   /** The scenario or the grader failed, through no fault of the submission. */
   readonly isBroken: boolean;
   /** The scenario is broken and the report is marked as not graded, so it has no score. */
@@ -88,11 +91,28 @@ function evidenceLines({ failure }: Scenario): string[] {
   ];
 }
 
+/**
+ * Whether a challenge's scenario counts as unstarted. If its verdict can't tell, it does until one
+ * of the challenge's scenarios passes, or the challenge is graded on its own.
+ */
+function isUnstarted({ verdict, part }: Scenario, report: GradeReport): boolean {
+  if (verdict === 'not-started') return true;
+  const hasPass = report.scenarios.some((other) => other.part === part && other.verdict === 'pass');
+  if (hasPass || report.of === 0 || verdict === 'broken') return false;
+  const { parts = [] } = LABS.find(({ id }) => id === report.lab) ?? {};
+  return (
+    report.errors !== undefined ||
+    parts.some(({ id, canFailUnstarted }) => id === part && canFailUnstarted)
+  );
+}
+
 /** The scenarios of a report, as tests with points. */
-export function listTests({ parts, scenarios, notGraded }: GradeReport): TestResult[] {
+export function listTests(report: GradeReport): TestResult[] {
+  const { parts, scenarios, notGraded } = report;
   const challenges = parts.filter(({ challenge }) => challenge).map(({ part }) => part);
   return scenarios.map((one) => {
     const isExtra = challenges.includes(one.part);
+    const isSkipped = isExtra && isUnstarted(one, report);
     const isNotGraded = one.verdict === 'broken' && notGraded !== undefined;
     const text = one.verdict === 'pass' ? '' : describeFailure(one);
     const summary = isNotGraded ? `Not graded: ${text}` : text;
@@ -101,6 +121,7 @@ export function listTests({ parts, scenarios, notGraded }: GradeReport): TestRes
       name: `${one.id}: ${one.title}${isExtra ? ' (extra)' : ''}`,
       part: one.part,
       passed: one.verdict === 'pass',
+      isSkipped,
       isBroken: one.verdict === 'broken',
       isNotGraded,
       score: isExtra ? 0 : one.score,
@@ -113,6 +134,10 @@ export function listTests({ parts, scenarios, notGraded }: GradeReport): TestRes
     };
   });
 }
+
+/** The tests for a format that can't mark a test as skipped. */
+export const listUnskippedTests = (report: GradeReport): TestResult[] =>
+  listTests(report).filter(({ isSkipped }) => !isSkipped);
 
 /** A notice for formats that don't include the report's remarks. */
 export const SEEDS_CUT = 'Some scenarios ran with fewer seeds to fit the time budget.';
@@ -133,6 +158,7 @@ export const listProblemTests = (report: GradeReport): TestResult[] =>
     name: 'the submission can be graded',
     part: 'all',
     passed: false,
+    isSkipped: false,
     isBroken: true,
     isNotGraded: message === report.notGraded,
     score: 0,

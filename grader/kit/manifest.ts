@@ -27,6 +27,11 @@ export const Part = z.strictObject({
   level: z.string().optional(),
   /** An optional extra part, which doesn't count toward the 100 points or affect the exit code. */
   challenge: z.boolean().default(false),
+  /**
+   * Set for a challenge that improves existing code. A program that hasn't started it may break a
+   * rule instead of reaching a `todo`.
+   */
+  canFailUnstarted: z.boolean().optional(),
   /** Whether the part stands alone. If so, it's suggested only once the student has started it. */
   independent: z.boolean().default(false),
   /**

@@ -52,6 +52,55 @@ test('a challenge gives no points on any platform', () => {
   expect(tests.find(({ name }) => name.startsWith('3e'))).toMatchObject({ score: 0, max_score: 0 });
 });
 
+describe('an unstarted challenge', () => {
+  const [passing] = sampleReport.scenarios;
+  /** Full marks, and a challenge whose scenarios have these verdicts. */
+  const createReport = (
+    lab: string,
+    ...verdicts: (typeof passing.verdict)[]
+  ): typeof sampleReport => ({
+    ...sampleReport,
+    lab,
+    of: sampleReport.score,
+    scenarios: [
+      passing,
+      ...verdicts.map((verdict) => ({ ...passing, id: 'bonus', part: 'E', verdict })),
+    ],
+  });
+
+  test.each([
+    ['lab1', 'not-started'],
+    ['lab2', 'fail'],
+    ['lab3', 'fail'],
+    ['lab6', 'fail'],
+  ] as const)('is skipped or left out in %s, with the verdict %s', (lab, verdict) => {
+    const report = createReport(lab, verdict);
+    for (const format of ['gradescope', 'classroom50', 'prairielearn', 'github'] as const)
+      expect(write(format, report)).not.toContain('bonus');
+    for (const [format, schema] of SCHEMAS) schema.parse(JSON.parse(write(format, report)));
+    expect(write('junit', report)).toMatch(
+      /failures="0" errors="0".* skipped="1"[^]*bonus.*<skipped /,
+    );
+    expect(JSON.parse(write('ctrf', report)).results.summary).toMatchObject({
+      failed: 0,
+      skipped: 1,
+    });
+    expect(write('csv', report)).toContain('bonus,0,0,skipped');
+    expect(writeSummary(report, context)).toContain('| skipped | 0/0 | bonus');
+    expect(JSON.parse(write('json', report))).toEqual(report);
+  });
+
+  test.each([
+    ['a challenge whose todo is gone', createReport('lab1', 'fail')],
+    ['a challenge that partly passes', createReport('lab2', 'pass', 'fail')],
+    ['a failing challenge graded on its own', { ...createReport('lab6', 'fail'), of: 0 }],
+    ['a required part', { ...createReport('lab1', 'not-started'), parts: [] }],
+  ])('is not confused with %s', (_, report) => {
+    expect(write('junit', report)).toContain('failures="1"');
+    expect(write('classroom50', report)).toContain('"passed": false');
+  });
+});
+
 test("a failure's location starts at the student's repository", () => {
   expect(write('gradescope')).toContain('at labs/lab3-raft/votes.ts:12');
 });
