@@ -10,6 +10,7 @@ import { checkImports } from './imports.ts';
 import { checkLabNames } from './lab-names.ts';
 import { checkLinks, parsePages } from './links.ts';
 import { checkNotes } from './notes.ts';
+import { checkPackages } from './packages.ts';
 import { formatProblem, type Check, type Problem } from './problem.ts';
 import { checkReadingTimes } from './reading-times.ts';
 import { checkRules, type LoadRules } from './rules.ts';
@@ -39,6 +40,7 @@ export function createChecks(fix: boolean): Check[] {
     { name: 'lint', run: checkLint },
     { name: 'types', run: checkTypes },
     { name: 'imports', run: () => checkImports(tree) },
+    { name: 'packages', run: () => checkPackages(tree) },
     { name: 'lab names', run: () => checkLabNames(tree) },
     { name: 'former names', run: () => checkFormerNames(ROOT, tree) },
     { name: 'links', run: () => checkLinks(tree, pages) },

@@ -41,6 +41,8 @@ export async function checkScenarios(
         ...findTitleProblems(heading.title),
         ...findNoteProblems(heading.note, pages),
       ].forEach(say);
+      if (!Number.isInteger(heading.points))
+        say(`is worth ${heading.points} points. Use a whole number, as Classroom 50 requires.`);
       const twin = titles.get(heading.title);
       if (twin !== undefined) say(`has the title of ${twin}. Two stories make two claims.`);
       titles.set(heading.title, file);

@@ -52,6 +52,7 @@ describe('scenarios', () => {
     ['a missing anchor', { ...two, note: '04-rpc#id' }, 'Did you mean "#ids"?'],
     ['a step from a different part', { ...two, steps: ['B1'] }, 'its name begins with "1b-"'],
     ['an unknown step', { ...two, steps: ['A9'] }, 'shows a step A9'],
+    ['half points', { ...two, points: 2.5 }, 'Use a whole number'],
     ['points that do not add up', { ...two, points: 4 }, 'its scenarios are worth 6'],
   ])('may not have %s', async (_, heading, why) => {
     expect((await said({ '1a-one': one, '1a-two': heading })).join('\n')).toContain(why);
