@@ -8,6 +8,7 @@ import { formatCommandsPage } from './commands-page.ts';
 
 const PAGE = 'docs/commands.md';
 const START_FILE = 'grader/start.mjs';
+const LAUNCH_FILE = 'grader/launch.mjs';
 const BUNDLER_FILE = 'grader/bundled-cli.mjs';
 const START = `node ${START_FILE}`;
 
@@ -39,7 +40,7 @@ function checkStart({ read }: FileTree, file: string): Problem[] {
 
 /** @param fixIn if set, an outdated docs/commands.md is regenerated under this root */
 export function checkCommands(tree: FileTree, fixIn?: string): Problem[] {
-  const named = [START_FILE, BUNDLER_FILE].flatMap((file) => checkStart(tree, file));
+  const named = [START_FILE, LAUNCH_FILE, BUNDLER_FILE].flatMap((file) => checkStart(tree, file));
   const problems = [...checkScripts(tree), ...named];
   const page = formatCommandsPage();
   if (tree.files.includes(PAGE) && tree.read(PAGE) === page) return problems;

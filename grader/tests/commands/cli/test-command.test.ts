@@ -2,19 +2,22 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { transformSync } from 'esbuild';
 import { beforeAll, expect, test } from 'vitest';
+import { bundleLauncher } from '../../../cli/workspace/plan-workspace.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { createSharedFolder, writeFiles } from '../../support/temp-folder.ts';
 
 /** A clone without packages. It has no lock file either, so an install stops at once. */
 const clone = createSharedFolder('clone-');
-beforeAll(() => {
+beforeAll(async () => {
   const filter = (file: string): boolean =>
     path.basename(file) !== 'node_modules' &&
     (file.endsWith('.mjs') || fs.statSync(file).isDirectory());
   fs.cpSync(path.join(ROOT, 'grader'), path.join(clone, 'grader'), { recursive: true, filter });
   writeFiles(clone, {
     'package.json': JSON.stringify({ type: 'module', dependencies: { tsx: '1' } }),
+    '.course/start.mjs': await bundleLauncher(),
     'labs/lab1-rpc/README.md': '',
     'show-arguments.mjs': `if (process.argv[1].endsWith('vitest.mjs')) {
       console.log(process.argv.slice(2).join(' '));
@@ -39,6 +42,27 @@ test.each([
   const { stderr, status } = runTestCommand(clone, line);
   expect(stderr).toMatch(expected);
   expect(status).not.toBe(0);
+});
+
+const runNode = (...args: string[]): string =>
+  spawnSync(process.execPath, args, { cwd: clone, encoding: 'utf8' }).stderr;
+
+test.each([
+  ['lab1', /^Running the open tests of lab1,.*\n.*npm run open lab1\nSome packages/],
+  ['lab1a', /^npm test can't select a part.*\n.*npm run open lab1a\n$/],
+])('so does `npm test %s` in a workspace', (target, expected) => {
+  expect(runNode('.course/start.mjs', 'test', target)).toMatch(expected);
+});
+
+test.each(['grader/start.mjs', '.course/start.mjs'])('%s tells Node 12 to upgrade', (file) => {
+  const code = fs.readFileSync(path.join(clone, file), 'utf8');
+  expect(transformSync(code, { target: 'node12.22' }).code).toBe(transformSync(code).code);
+  // Node 12 lacks modules such as `node:timers/promises`.
+  expect(code).not.toMatch(/from ['"]node:\w+\//);
+  const pretend = "Object.defineProperty(process.versions, 'node', { value: '12.22.9' })";
+  expect(runNode(`--import=data:text/javascript,${pretend}`, file, 'test')).toMatch(
+    /^This is Node 12.22.9; the course needs Node 20.19 or newer/,
+  );
 });
 
 test("a flag's value selects neither a lab nor the slow tiers", () => {
