@@ -8,6 +8,7 @@ import { defineConfig, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 import { allowMissingHelpers } from './grader/tools/vitest/allow-missing-helpers.ts';
 import { GENERATED_FILE_TESTS } from './grader/tools/vitest/generated-file-tests.ts';
+import { resolveLabImports } from './grader/tools/vitest/resolve-lab-imports.ts';
 import { TEST_TIMEOUT } from './grader/tools/vitest/test-timeout.ts';
 import { useBundledKit } from './grader/tools/vitest/use-bundled-kit.ts';
 
@@ -67,7 +68,10 @@ const ALL_TESTS: TestUserConfig = {
   maxWorkers: '100%',
   sequence: { sequencer: SlowFilesFirst },
   projects: [
-    { plugins: [allowMissingHelpers()], test: { name: 'labs', ...OPEN_TESTS } },
+    {
+      plugins: [allowMissingHelpers(), resolveLabImports()],
+      test: { name: 'labs', ...OPEN_TESTS },
+    },
     defineTier('quick', {
       include: ['grader/tests/quick/**/*.test.ts', 'grader/labs/**/*.test.ts'],
       // Mutants import the labs they depend on, and this tier must not load a student's code.
@@ -109,5 +113,5 @@ function asksForCourseTests(): boolean {
 export default defineConfig(
   asksForCourseTests()
     ? { test: ALL_TESTS }
-    : { plugins: [useBundledKit(), allowMissingHelpers()], test: OPEN_TESTS },
+    : { plugins: [useBundledKit(), allowMissingHelpers(), resolveLabImports()], test: OPEN_TESTS },
 );

@@ -1,12 +1,12 @@
 /** Given. The lab's entry point, which assembles a node from the files that you write. */
+export * from './types.ts'; // First, so that it's loaded before any of your files.
+
 import { balanced, nextConfig } from './balance.ts';
 import { createClerk } from './clerk.ts';
 import { createController } from './controller.ts';
 import { createGroup } from './group.ts';
 import { startWith } from './node.ts';
 import { createTransactionClerk, createTransactionGroup } from './transactions.ts';
-
-export type * from './types.ts';
 
 export const start = startWith({
   balanced,

@@ -1,7 +1,10 @@
 /** Selects the files to grade: those that the assignment asks for, and everything they import. */
 import path from 'node:path';
 import { listCandidates } from '../../engine/loader/find-file.ts';
+import { locateImport } from '../../engine/loader/locate-import.ts';
 import { decodeSource } from '../../engine/loader/plain-file.ts';
+import { describeReplacedFiles } from '../../engine/loader/replaced-files.ts';
+import { isOriginalText } from '../../engine/loader/skeletons.ts';
 import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
 import type { Lab } from '../../labs/index.ts';
 import { findOriginalName } from './copy-names.ts';
@@ -34,7 +37,7 @@ const FORBIDDEN_CHARACTER = /[\p{Cc}<>:"|?*\\]/u;
  * Matches quoted relative paths, since they may be imports. A false positive at most selects an
  * extra source file.
  */
-const RELATIVE_PATH = /(?=(['"])(\.\.?(?:\/.{0,300}?)?)\1)/g;
+const RELATIVE_PATH = /(?=(['"])(\.\.?(?:[\\/].{0,300}?)?)\1)/g;
 
 /** Scanning this many bytes for imports takes about as long as examining one folder entry. */
 const BYTES_PER_ENTRY = 200;
@@ -78,7 +81,7 @@ function indexFolder(items: readonly Item[]): FolderIndex {
   return {
     exact: groupItems(files, ({ name }) => name),
     renamed: groupItems(files, ({ name }) => findOriginalName(name)),
-    folders: groupItems(others, ({ name }) => name),
+    folders: groupItems(others, ({ name }) => name.toLowerCase()),
   };
 }
 
@@ -99,7 +102,10 @@ class FileFinder {
   #findParent(file: string): FolderIndex | undefined {
     let index = this.#top;
     for (const [i, name] of file.split('/').slice(0, -1).entries()) {
-      const [folder] = index.folders.get(name) ?? [];
+      // On Windows and macOS, an import works even if a folder's name has the wrong case.
+      const matches = index.folders.get(name.toLowerCase()) ?? [];
+      const folder =
+        matches.find((item) => item.name === name) ?? matches.find(({ kind }) => kind === 'folder');
       if (!folder) return undefined;
       if (folder.kind === 'link')
         throw new RefusedError(`${quote(folder.path)} is a link. Only plain files are graded.`);
@@ -126,19 +132,17 @@ class FileFinder {
 
 /** Lists the paths that each import could resolve to, in the order that the loader tries them. */
 function listImports(lab: Lab, file: string, text: string, budget: UploadBudget): string[][] {
-  const folder = `/labs/${lab.folder}/`;
   const wanted = new Set<string>();
   for (const [, , one = ''] of text.matchAll(RELATIVE_PATH)) {
     if (!wanted.has(one)) budget.spend('searched', ENTRIES_PER_IMPORT);
     wanted.add(one);
   }
-  return [...wanted].map((one) => {
-    const whole = path.posix.join(folder, path.posix.dirname(file), one).replace(/\/$/, '');
-    const names = listCandidates(whole)
-      .map((name) => name.replaceAll(path.sep, '/'))
-      .filter((name) => name.startsWith(folder) && isSource(name))
-      .map((name) => name.slice(folder.length).normalize());
-    return names.filter((name) => !lab.given.includes(name));
+  return [...wanted].map((specifier) => {
+    const location = locateImport(specifier, `${lab.folder}/${path.posix.dirname(file)}`);
+    if (location?.folder !== lab.folder) return [];
+    return listCandidates(location.name)
+      .map((name) => name.replaceAll(path.sep, '/').normalize())
+      .filter((name) => isSource(name) && !lab.given.includes(name));
   });
 }
 
@@ -170,6 +174,22 @@ function describeCopies(lab: Lab, top: readonly Item[], used: ReadonlySet<Item>)
     .map(
       ({ name, path: shown }) => `Graded ${findOriginalName(name)} and ignored ${quote(shown)}.`,
     );
+}
+
+/** Lists the given files that were changed. They aren't graded, so unreadable ones are ignored. */
+async function listChangedGivenFiles(
+  lab: Lab,
+  top: readonly Item[],
+  budget: UploadBudget,
+): Promise<string[]> {
+  const changed: string[] = [];
+  for (const name of lab.given) {
+    const item = top.find((other) => other.name === name);
+    const text = item && (await readSource(item, budget).catch(() => undefined));
+    if (text !== undefined && !isOriginalText(`labs/${lab.folder}/${name}`, text))
+      changed.push(name);
+  }
+  return changed;
 }
 
 /**
@@ -204,5 +224,6 @@ export async function chooseFiles(
   }
   const sorted = [...files].toSorted(([a], [b]) => (a < b ? -1 : 1));
   remarks.push(...describeCopies(lab, top, new Set(items)));
+  remarks.push(...describeReplacedFiles(await listChangedGivenFiles(lab, top, budget)));
   return { files: Object.fromEntries(sorted), items, remarks };
 }

@@ -3,8 +3,8 @@ import { ROOT, WORKSPACE } from '../../engine/paths.ts';
 import {
   listModifiedGivenFiles,
   listModifiedHarnessFiles,
-  RESTORE_COMMAND,
 } from '../../engine/programs/provided-files.ts';
+import { RESTORE_COMMAND } from '../../engine/loader/replaced-files.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { readTree } from '../../tools/check/tree.ts';
 import {

@@ -6,12 +6,18 @@ import path from 'node:path';
 import { openBundleFolder } from '../install/places.mjs';
 import { importFromCourse } from './import-from-course.mjs';
 import { findKeptBundle, keepBundle } from './kept-bundle.mjs';
+import { listReadFiles, useOriginals } from './use-originals.mjs';
 
 /** Old bundles are kept for this long, because a long-running command may still need one. */
 const MAX_AGE_MS = 3 * 24 * 60 * 60 * 1000;
 
 /** Files that affect a bundle without being part of it. */
-const CONFIG_FILES = ['package.json', 'tsconfig.json', 'grader/engine/loader/course-bundle.mjs'];
+const CONFIG_FILES = [
+  'package.json',
+  'tsconfig.json',
+  'grader/engine/loader/course-bundle.mjs',
+  'grader/engine/loader/use-originals.mjs',
+];
 
 /** The first two locate executables relative to their files, and vitest must load only once. */
 const UNBUNDLED_PACKAGES = ['esbuild', 'typescript', 'vitest'];
@@ -61,11 +67,15 @@ export async function openCourseBundle(root, name, options) {
     banner: { js: DEFINE_REQUIRE },
     // Only `engine/roots.ts` uses this, to locate the course relative to its own directory.
     define: { 'import.meta.dirname': JSON.stringify(path.join(root, 'grader/engine')) },
-    plugins: [...(options.plugins ?? []), importFromCourse(root, UNBUNDLED_PACKAGES)],
+    plugins: [
+      ...(options.plugins ?? []),
+      useOriginals(root),
+      importFromCourse(root, UNBUNDLED_PACKAGES),
+    ],
     metafile: true,
     logLevel: 'silent',
   });
-  const sources = Object.keys(metafile.inputs);
+  const sources = listReadFiles(root, Object.keys(metafile.inputs));
   const watched = [...CONFIG_FILES, ...sources, ...listWatchedFolders(sources)];
   keepBundle(root, `${prefix}.json`, folder, watched, startedAt);
   deleteOldBundles(root);

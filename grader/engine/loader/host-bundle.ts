@@ -5,6 +5,7 @@ import path from 'node:path';
 import type { Plugin } from 'esbuild';
 import { findKeptBundle, keepBundle, markUsed } from './kept-bundle.mjs';
 import { runBundler } from './run-bundler.ts';
+import { listReadFiles, useOriginals } from './use-originals.mjs';
 import { openBundleFolder } from '../install/places.mjs';
 import { ROOT } from '../paths.ts';
 import { importFromCourse } from './import-from-course.mjs';
@@ -19,6 +20,7 @@ const CONFIG_FILES = [
   'tsconfig.json',
   'grader/engine/loader/host-bundle.ts',
   'grader/engine/loader/import-from-course.mjs',
+  'grader/engine/loader/use-originals.mjs',
 ];
 
 /** Bundles grader code into one module. Tests pass `plugins` to disable a specific defense. */
@@ -90,11 +92,18 @@ export async function bundlePrograms(
   const outputs = await Promise.all(
     Object.entries(programs).map(async ([name, contents]) => ({
       name,
-      ...(await bundleProgram(contents, [...plugins, importFromCourse(ROOT, EXTERNAL)])),
+      ...(await bundleProgram(contents, [
+        ...plugins,
+        useOriginals(ROOT),
+        importFromCourse(ROOT, EXTERNAL),
+      ])),
     })),
   );
   const folder = writeModules(outputs);
-  const sources = [...CONFIG_FILES, ...outputs.flatMap((output) => output.sources)];
+  const sources = [
+    ...CONFIG_FILES,
+    ...outputs.flatMap((output) => listReadFiles(ROOT, output.sources)),
+  ];
   try {
     if (canCache) keepBundle(ROOT, indexFile, folder, sources, startedAt);
   } catch {

@@ -34,6 +34,10 @@ export const findSkeleton = (file: string): string | undefined => readOriginal(f
 export const findOriginal = (file: string): string | undefined =>
   findSkeleton(file) ?? readOriginal(file, 'given');
 
+/** Returns a given file's original text. The browser has no copies, as its `labs/` can't change. */
+export const readGivenFile = (file: string): string =>
+  readOriginal(file, 'given') ?? normalizeLineEnds(fs.readFileSync(path.join(ROOT, file), 'utf8'));
+
 /** Returns the path of the archive that has the earlier versions of a file in `labs/`. */
 export const toArchivePath = (file: string): string =>
   `grader/${path.dirname(file)}/originals/released.jsonl`;

@@ -4,7 +4,8 @@ import type { Plugin } from 'esbuild';
 import { GraderFault } from '../faults/grader-fault.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import { findFileWithOtherCase, findSuppliedFile, isInside } from './find-file.ts';
-import type { ProgramFolder } from './program-folder.ts';
+import { findOwner, type ProgramFolder } from './program-folder.ts';
+import { resolveImport } from './resolve-import.ts';
 import { findSkeleton } from './skeletons.ts';
 
 const LABS_FOLDER = path.join(WORKSPACE, 'labs');
@@ -31,7 +32,10 @@ export function useSkeletons(programs: readonly ProgramFolder[], missing: string
     name: 'skeletons',
     setup(hooks) {
       hooks.onResolve({ filter: /^\./ }, ({ path: specifier, kind, resolveDir }) => {
-        const target = path.resolve(resolveDir, specifier);
+        const target = resolveImport(specifier, resolveDir, programs) ?? '';
+        // Another lab's file can't be imported, whether or not it was submitted.
+        const owner = findOwner(resolveDir, programs);
+        if (owner && !isInside(target, owner.root)) return undefined;
         const file = findSuppliedFile(target, (name) => skeletons.has(name)) ?? target;
         const skeleton = skeletons.get(file);
         if (kind !== 'import-statement' || skeleton === undefined) return undefined;

@@ -7,6 +7,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { listLabFiles } from './dependency-labs.ts';
 import { normalizeLineEnds, readPlainFile } from '../loader/plain-file.ts';
+import { RESTORE_COMMAND } from '../loader/replaced-files.ts';
 import { listReleasedTexts } from '../loader/skeletons.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
@@ -67,19 +68,6 @@ export const listModifiedHarnessFiles = (sums = readChecksums()): string[] =>
 /** Whether `file` is a provided file and, if `text` is passed, whether the text is unmodified. */
 export const isProvided = (file: string, text?: string): boolean =>
   readChecksums().includes(`${text === undefined ? '' : checksumText(text)} ${file}\n`);
-
-export const RESTORE_COMMAND = 'npm run reset -- --given';
-
-/** Returns the lines of an error message if any of the lab's provided files were modified. */
-export function describeModifiedGivenFiles(lab: Lab, sums = readChecksums()): string[] {
-  const files = listModifiedGivenFiles([lab], sums);
-  if (files.length === 0) return [];
-  const verb = files.length === 1 ? 'is a given file, and has' : 'are given files, and have';
-  const advice = 'Move your changes to a file of your own.';
-  const problem = `${files.join(', ')} ${verb} been changed. ${advice}`;
-  // The command gets its own line, so that it's easy to copy.
-  return [`${problem} Then restore the original:`, RESTORE_COMMAND];
-}
 
 export function describeModifiedHarnessFiles(sums = readChecksums()): string[] {
   const files = listModifiedHarnessFiles(sums);

@@ -34,6 +34,7 @@ export const NARROWED_TESTS: Readonly<Record<string, readonly string[]>> = {
   'commands/cluster/redis': ['lab4'],
   'commands/engine/faults/class': [],
   'commands/engine/faults/hangs': ['lab1'],
+  'commands/engine/same-everywhere/': ['lab3', 'lab4'],
   'commands/engine/suites/assertions': [],
   'commands/engine/suites/extending': [],
   'commands/engine/suites/mistakes': [],

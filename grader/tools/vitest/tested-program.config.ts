@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config';
 import openTests from '../../../vitest.config.ts';
 import { findTestedProgram } from '../../labs/tested-program.ts';
 import { allowMissingHelpers } from './allow-missing-helpers.ts';
+import { resolveLabImports } from './resolve-lab-imports.ts';
 import { useBundledKit } from './use-bundled-kit.ts';
 import { useTestedProgram } from './use-tested-program.ts';
 
@@ -12,6 +13,11 @@ const tested = findTestedProgram();
 export default defineConfig({
   ...openTests,
   plugins: tested
-    ? [useBundledKit(), useTestedProgram(tested), allowMissingHelpers(path.dirname(tested.entry))]
+    ? [
+        useBundledKit(),
+        useTestedProgram(tested),
+        allowMissingHelpers(path.dirname(tested.entry)),
+        resolveLabImports(),
+      ]
     : [],
 });

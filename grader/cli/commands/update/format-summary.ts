@@ -3,7 +3,7 @@ import { structuredPatch } from 'diff';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import type { CourseUpdate } from './course-update.ts';
 import type { UpdateStep } from './plan-update.ts';
-import { RESTORE_COMMAND } from '../../../engine/programs/provided-files.ts';
+import { RESTORE_COMMAND } from '../../../engine/loader/replaced-files.ts';
 import { RECORD_FILE } from '../../workspace/record.ts';
 import { EDITS_FILE } from './who-edited.ts';
 
@@ -31,7 +31,7 @@ function formatKeptFile(step: UpdateStep, copiesDir: string): string[] {
   if (kind === 'given')
     return [
       `${outcome}.`,
-      "  It is a given file, so its lab won't be graded until you run:",
+      '  It is a given file, so grading ignores your version. To restore it, run:',
       `  ${RESTORE_COMMAND}`,
     ];
   if (kind === 'skeleton' && step.before)

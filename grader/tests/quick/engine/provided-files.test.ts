@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import {
-  describeModifiedGivenFiles,
+  listModifiedGivenFiles,
   describeModifiedHarnessFiles,
   currentChecksums,
 } from '../../../engine/programs/provided-files.ts';
@@ -23,9 +23,9 @@ const lines = (sentences: readonly string[]): string[] => wrapText(sentences.joi
 const before = (file: string): string =>
   currentChecksums(LABS).replace(new RegExp(`^\\S+ (?=${file}$)`, 'm'), 'other ');
 
-test('edited given files prevent grading, and are listed', () => {
-  expect(describeModifiedGivenFiles(lab, currentChecksums(LABS))).toEqual([]);
-  expect(describeModifiedGivenFiles(lab, before('labs/harness/world/network.ts'))).toEqual([]);
+test('edited given files are listed', () => {
+  expect(listModifiedGivenFiles([lab], currentChecksums(LABS))).toEqual([]);
+  expect(listModifiedGivenFiles([lab], before('labs/harness/world/network.ts'))).toEqual([]);
   const [sums, { openSync }] = [currentChecksums(LABS), fs];
   const edit = vi
     .spyOn(fs, 'openSync')
@@ -33,12 +33,7 @@ test('edited given files prevent grading, and are listed', () => {
       openSync(String(file).replace(/bank\.ts$/, 'types.ts'), options),
     );
   onTestFinished(() => edit.mockRestore());
-  expect(lines(describeModifiedGivenFiles(lab, sums))).toMatchInlineSnapshot(`
-    [
-      "labs/lab1-rpc/bank.ts is a given file, and has been changed. Move your changes to a file",
-      "of your own. Then restore the original: npm run reset -- --given",
-    ]
-  `);
+  expect(listModifiedGivenFiles([lab], sums)).toEqual(['labs/lab1-rpc/bank.ts']);
 });
 
 test('changed, added or deleted harness files are listed in a warning', () => {

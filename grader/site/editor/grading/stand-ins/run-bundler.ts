@@ -34,8 +34,11 @@ async function startFullBundler(): Promise<FullBundler> {
  * with esbuild, because the engine scans its output to find the earlier lab's unimplemented steps.
  */
 function hasOwnLowerLab({ metafile }: BuiltProgram): boolean {
-  const folders = Object.keys(metafile.inputs).flatMap((file) => /^labs\/[^/]+/.exec(file) ?? []);
-  return new Set(folders).size > 1;
+  const files = Object.keys(metafile.inputs);
+  const folders = files.flatMap((file) => /(?<=^labs\/)[^/]+/.exec(file) ?? []);
+  // A program that runs on the reference may still import that lab's given files.
+  const own = folders.filter((folder) => !files.includes(`solutions/${folder}/index.ts`));
+  return new Set(own).size > 1;
 }
 
 /**

@@ -1,3 +1,2 @@
-/** The given files and the harness are read-only in the browser, so there's nothing to report. */
-export const describeModifiedGivenFiles = (): string[] => [];
+/** The harness is read-only in the browser, so there's nothing to report. */
 export const describeModifiedHarnessFiles = (): string[] => [];

@@ -109,7 +109,7 @@ test('ignores line endings but keeps other edits, even to given files', async ()
       +// Step A1 of 1.10.0.
 
     labs/lab1-rpc/types.ts stays as you wrote it.
-      It is a given file, so its lab won't be graded until you run:
+      It is a given file, so grading ignores your version. To restore it, run:
       npm run reset -- --given
 
     notes/old/note.md stays as you wrote it. The course no longer has this file.

@@ -138,7 +138,7 @@ test("a chmod after the course was loaded is harmless, but an undone edit isn't"
 test("a conflict marker in a given file isn't the student's fault", async () => {
   const { readFileSync } = fs;
   vi.spyOn(fs, 'readFileSync').mockImplementation((file, options) =>
-    file === path.join(ROOT, 'labs/lab1-rpc/node.ts')
+    file === path.join(ROOT, 'grader/labs/lab1-rpc/originals/given/node.ts.txt')
       ? '<<<<<<< HEAD'
       : readFileSync(file, options),
   );

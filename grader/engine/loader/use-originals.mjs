@@ -1,0 +1,33 @@
+// Plain JavaScript, because commands start before a TypeScript loader is available.
+import fs from 'node:fs';
+import path from 'node:path';
+
+/** If `file` is a given file of the course in `root`, returns the path of its original. */
+function findOriginalPath(root, file) {
+  const [top, folder, ...names] = path.relative(root, path.resolve(root, file)).split(path.sep);
+  if (top !== 'labs' || names.length !== 1) return undefined;
+  const original = path.join(root, 'grader/labs', folder, 'originals/given', `${names[0]}.txt`);
+  return fs.existsSync(original) ? original : undefined;
+}
+
+/** Lists the files that `useOriginals` really read for a bundle with these inputs. */
+export const listReadFiles = (root, inputs) =>
+  inputs.map((file) => findOriginalPath(root, file) ?? file);
+
+/**
+ * An esbuild plugin that builds the grader with the original given files. Scenarios and rules import
+ * them from `labs/`, so in a clone, a student's edit would otherwise change the tests.
+ */
+export const useOriginals = (root) => ({
+  name: 'originals',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^\.(.*\/labs\/lab[^/]+)?\/[^/]+\.ts$/ }, ({ path: name, resolveDir }) => {
+      const file = path.resolve(resolveDir, name);
+      return findOriginalPath(root, file) && !fs.existsSync(file) ? { path: file } : undefined;
+    });
+    onLoad({ filter: /labs[\\/]lab[^\\/]+[\\/][^\\/]+$/ }, ({ path: file }) => {
+      const original = findOriginalPath(root, file);
+      return original && { contents: fs.readFileSync(original), loader: 'ts' };
+    });
+  },
+});
