@@ -31,7 +31,7 @@ export const listReplacedFiles = (programs: readonly ProgramFolder[]): string[] 
     )
     .map((file) => file.replaceAll(path.sep, '/'));
 
-/** @param entry the program's `index.ts`, if the program is on disk */
+/** @param entry the program's `index.ts`. Pass it to add how to restore a file in `labs/`. */
 export function describeReplacedFiles(files: readonly string[], entry?: string): string[] {
   if (files.length === 0) return [];
   const verb = files.length === 1 ? 'is a given file, and has' : 'are given files, and have';

@@ -107,8 +107,6 @@ describe('bad submissions', () => {
   /** Failures without a source line, such as a pending promise or a thrown string. */
   const NOWHERE = [
     'the entry is missing',
-    'the entry exports no start',
-    'start returns nothing',
     'a string is thrown',
     'an object is thrown',
     'a promise that never settles',

@@ -53,8 +53,10 @@ const TEXT: readonly BadSubmission[] = [
   before('await outside of a function', 'await Promise.resolve();'),
   file('client.ts', 'export const other = 1;\n', 'an export is missing'),
   file('client.ts', 'export const createClient = 7;\n', 'an export is not a function'),
-  file('index.ts', 'export const begin = 1;\n', 'the entry exports no start'),
-  file('index.ts', 'export const start = () => {};\n', 'start returns nothing'),
+  {
+    name: 'the program depends on a changed entry',
+    files: { 'client.ts': null, 'index.ts': 'export const start = () => {};\n' },
+  },
   before('a builtin is imported', "import fs from 'node:fs';"),
   before('a file outside the lab is imported', "import '../../grader/labs.ts';"),
   call('require is called', "require('node:fs');"),

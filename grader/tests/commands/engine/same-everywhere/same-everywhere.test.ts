@@ -85,7 +85,8 @@ const PLACES: Readonly<Record<string, (files: Files) => Promise<Grade | undefine
   editor: gradeInEditor,
 };
 
-async function expectSameEverywhere({ files, errors, warning }: Way): Promise<void> {
+/** Checks the result in each place, and returns the distinct scores or errors. */
+async function gradeEverywhere({ files, errors, warning }: Way): Promise<string[]> {
   const outcomes = new Set<string>();
   for (const [place, gradeThere] of Object.entries(PLACES)) {
     const grade = await gradeThere({ ...KV, ...files });
@@ -97,7 +98,7 @@ async function expectSameEverywhere({ files, errors, warning }: Way): Promise<vo
     if (warning && place !== 'editor') expect(grade.remarks?.join(), place).toContain(warning);
     outcomes.add(outcome);
   }
-  expect([...outcomes]).toHaveLength(1);
+  return [...outcomes];
 }
 
 const CONSTANTS = { ...KV, ...WAYS["an earlier lab's constant"].files };
@@ -115,7 +116,9 @@ test.runIf(chromium)("the editor needs esbuild only for the student's own Lab 3"
   }
 });
 
-test.each(Object.entries(WAYS))('%s', (_, way) => expectSameEverywhere(way));
+test.each(Object.entries(WAYS))('%s', async (_, way) => {
+  expect(await gradeEverywhere(way)).toHaveLength(1);
+});
 
 test('the imports that the language server offers', async () => {
   const lines = [
@@ -129,7 +132,7 @@ test('the imports that the language server offers', async () => {
   expect(imports.join()).toMatch(/#harness.*#lab3.*#lab3.*MAX_SESSIONS/);
   expect(await suggestImports(workspace, file, lines)).toEqual(imports);
   const code = [...imports, ...lines, 'assert(a && b && d);'].join('\n');
-  await expectSameEverywhere({ files: addFile(code, 'util/new.ts') });
+  expect(await gradeEverywhere({ files: addFile(code, 'util/new.ts') })).toHaveLength(1);
 });
 
 test('the type checker and the open tests accept these imports without Lab 3', async () => {

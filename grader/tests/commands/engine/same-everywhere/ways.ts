@@ -27,7 +27,8 @@ const importEach = (name: string, expected: string, paths: readonly string[]): s
   paths
     .map(
       (from, i) =>
-        `import { ${name} as ${name}${i} } from ${JSON.stringify(from)};\nassert(${name}${i} === ${expected});\n`,
+        `import { ${name} as ${name}${i} } from ${JSON.stringify(from)};\n` +
+        `assert(${name}${i} === ${expected});\n`,
     )
     .join('');
 
@@ -126,7 +127,7 @@ export const WAYS: Readonly<Record<string, Way>> = {
     errors: ['ignores changes to given files, so if you added "MINE"'],
   },
   'an export that only the reference has': {
-    files: addFile("export { parts } from '#lab3';"),
+    files: addFile("import { parts } from '#lab3';\nassert(parts);"),
     errors: [`doesn't export "parts"`],
   },
   'rejected imports': {
