@@ -12,8 +12,8 @@ export type LabLocation = {
 
 const PACKAGE = 'node_modules/partial-failure/';
 
-/** A path that climbs out of the course may come back in through folders of any name. */
-const IN_LABS = new RegExp(`^(|${PACKAGE}|\\.\\./(?:.*/)?)labs/([^/]+)/?(.*?)/?$`);
+/** A path that climbs out of the course may come back in through folders of other names. */
+const IN_LABS = new RegExp(`^(|${PACKAGE}|\\.\\./(?:.*/)?)(?<!/grader/)labs/([^/]+)/?(.*?)/?$`);
 
 /**
  * Finds what an import names when the labs are side by side, as in a clone. The result doesn't
