@@ -2,7 +2,7 @@
 import { startWith, type Parts } from '../../labs/lab3-raft/node.ts';
 import { createRaft } from './raft.ts';
 
-export type * from '../../labs/lab3-raft/types.ts';
+export * from '../../labs/lab3-raft/types.ts';
 
 export const parts: Parts = { createRaft };
 

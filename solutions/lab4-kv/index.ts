@@ -7,7 +7,7 @@ import { createServer } from './server.ts';
 import { kv } from './sessions.ts';
 import { store } from './store.ts';
 
-export type * from '../../labs/lab4-kv/types.ts';
+export * from '../../labs/lab4-kv/types.ts';
 
 export const parts: Parts = {
   store,

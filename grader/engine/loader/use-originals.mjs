@@ -14,6 +14,17 @@ function findOriginalPath(root, file) {
 export const listReadFiles = (root, inputs) =>
   inputs.map((file) => findOriginalPath(root, file) ?? file);
 
+/** Matches the names of all given files, since a callback for every import would slow bundling. */
+function matchGivenNames(root) {
+  const labs = path.join(root, 'grader/labs');
+  const names = fs
+    .readdirSync(labs)
+    .map((lab) => path.join(labs, lab, 'originals/given'))
+    .flatMap((folder) => (fs.existsSync(folder) ? fs.readdirSync(folder) : []))
+    .map((name) => path.basename(name, '.txt'));
+  return `(${[...new Set(names)].join('|')})`;
+}
+
 /**
  * An esbuild plugin that builds the grader with the original given files. Scenarios and rules import
  * them from `labs/`, so in a clone, a student's edit would otherwise change the tests.
@@ -21,7 +32,8 @@ export const listReadFiles = (root, inputs) =>
 export const useOriginals = (root) => ({
   name: 'originals',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^\.(.*\/labs\/lab[^/]+)?\/[^/]+\.ts$/ }, ({ path: name, resolveDir }) => {
+    const filter = new RegExp(`^\\.(.*/labs/lab[^/]+)?/${matchGivenNames(root)}$`);
+    onResolve({ filter }, ({ path: name, resolveDir }) => {
       const file = path.resolve(resolveDir, name);
       return findOriginalPath(root, file) && !fs.existsSync(file) ? { path: file } : undefined;
     });

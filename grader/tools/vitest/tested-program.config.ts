@@ -17,7 +17,7 @@ export default defineConfig({
         useBundledKit(),
         useTestedProgram(tested),
         allowMissingHelpers(path.dirname(tested.entry)),
-        resolveLabImports(),
+        resolveLabImports(tested),
       ]
     : [],
 });

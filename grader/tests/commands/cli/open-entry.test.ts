@@ -20,6 +20,10 @@ test('npm run open can test a program in another folder', () => {
   const entry = handIn(findLab('lab4'), folder);
   // Part A doesn't need this file, so the skeleton can stand in for it.
   fs.rmSync(path.join(folder, 'clerk.ts'));
+  fs.appendFileSync(
+    path.join(folder, 'store.ts'),
+    "export { MAX_ENTRIES } from '../lab3-raft/types.ts';",
+  );
   expect(openTests('lab4a', entry)).toMatch(/Tests +(\d+) passed \(\1\)/);
 });
 
