@@ -51,8 +51,10 @@ const defineTier = (name: string, settings: TestUserConfig): { test: TestUserCon
 });
 
 /** Start the slow files first, so that no core sits idle at the end of a run. */
-const SLOW_FILE =
-  /\/(by-release|stored-data|correct|cheats|mutants|starting-points|package|same-as-node|keeping|inspect)[/.]/;
+const SLOW_FILE = new RegExp(
+  '/(by-release|stored-data|correct|cheats|mutants|starting-points|package|same-as-node|' +
+    'keeping|inspect)[/.]',
+);
 
 class SlowFilesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

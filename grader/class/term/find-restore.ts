@@ -104,6 +104,19 @@ const seemsTyped = (bytes: Buffer, backup: Ledger, current: Comparison | undefin
   backup.tableDigest !== digestOf(bytes) &&
   isDeepStrictEqual(backup.columnKeys, current.ledger.columnKeys);
 
+/** Handles a backup's ledger that has replaced the table's own. @throws UsageError */
+function acceptRestoredLedger(
+  files: ClassFiles,
+  saved: Ledger,
+  editCount: number,
+): { ledger: Ledger | undefined; restore: Restore } {
+  const left = editCount > 0 && findLoneTable(listBackups(files.table), saved.tableDigest);
+  if (!left) return { ledger: adopt(saved), restore: { kind: 'ledger', editCount } };
+  throw new UsageError(
+    `You restored a backup's ledger, but not its table. Rename ${left} to ${files.table} too.`,
+  );
+}
+
 /**
  * Chooses the ledger that goes with the table. It doesn't write any files.
  * @param saved the ledger next to the table
@@ -119,14 +132,7 @@ export function findRestore(
   const current =
     saved && bytes?.some(Boolean) ? compareWithLedger(saved, bytes, encoding) : undefined;
   const backups = listBackups(files.table);
-  if (saved?.backupOf) {
-    const editCount = current?.distance ?? 0;
-    const left = editCount > 0 && findLoneTable(backups, saved.tableDigest);
-    if (!left) return { ledger: adopt(saved), restore: { kind: 'ledger', editCount } };
-    throw new UsageError(
-      `You restored a backup's ledger, but not its table. Rename ${left} to ${files.table} too.`,
-    );
-  }
+  if (saved?.backupOf) return acceptRestoredLedger(files, saved, current?.distance ?? 0);
   const missingCount = backups.filter(({ table }) => !fs.existsSync(table)).length;
   if (!bytes?.some(Boolean)) return { ledger: saved };
   const isUntouched = saved?.tableDigest === digestOf(bytes);

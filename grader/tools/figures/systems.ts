@@ -219,7 +219,8 @@ const lab7: Figure = {
     drawPeers('register,\nconsensus\nor store', 'get, put,\npropose,\ncas'),
     caption(
       348,
-      'Three to five servers act as a single copy of the data,\ndespite the faults that you claim to tolerate.',
+      'Three to five servers act as a single copy of the data,\n' +
+        'despite the faults that you claim to tolerate.',
     ),
     drawLegend(388, [YOURS, GIVEN]),
   ],

@@ -18,8 +18,8 @@ export const isDebugging = (): boolean => inspector.url() !== undefined;
 export class HangError extends Error {}
 
 /**
- * Interrupts code that blocks the event loop, which vitest's timeout can't do. It measures CPU time,
- * so a busy machine doesn't matter.
+ * Interrupts code that blocks the event loop, which vitest's timeout can't do. It measures CPU
+ * time, so a busy machine doesn't matter.
  */
 export class TestWatchdog {
   readonly #beats = new Int32Array(new SharedArrayBuffer(4));
