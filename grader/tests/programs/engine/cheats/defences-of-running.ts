@@ -101,15 +101,15 @@ export const RUNNING_DEFENCES = {
   ),
   'empty-environment': defence(
     "A host doesn't inherit environment variables.",
-    'grader/engine/host/host-process.ts',
-    "const env = { TZ: 'UTC',",
-    "const env = { ...process.env, TZ: 'UTC',",
+    'grader/engine/host/child-environment.ts',
+    "TZ: 'UTC',",
+    "...process.env, TZ: 'UTC',",
   ),
   'one-time-zone': defence(
     "All hosts use UTC instead of the machine's time zone.",
-    'grader/engine/host/host-process.ts',
-    "const env = { TZ: 'UTC',",
-    "const env = { TZ: 'Asia/Tokyo',",
+    'grader/engine/host/child-environment.ts',
+    "TZ: 'UTC',",
+    "TZ: 'Asia/Tokyo',",
   ),
   'unread-getters': defence(
     'Describing a thrown value never runs its getters.',
