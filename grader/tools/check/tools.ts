@@ -6,7 +6,7 @@ import { packageFolder, ROOT } from '../../engine/paths.ts';
 import type { Problem } from './problem.ts';
 
 /** Runs a package's command without a shell. On failure, returns its output as a `Problem`. */
-function runTool(name: string, command: string, ...args: string[]): Promise<Problem[]> {
+export function runTool(name: string, command: string, ...args: string[]): Promise<Problem[]> {
   const script = path.join(packageFolder(name), 'bin', command);
   const options = { cwd: ROOT, maxBuffer: Infinity };
   return new Promise((resolve) => {

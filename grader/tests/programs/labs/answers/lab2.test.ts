@@ -1,0 +1,3 @@
+import { testAnswers } from './shared-tests.ts';
+
+testAnswers('lab2');

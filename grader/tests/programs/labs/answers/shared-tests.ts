@@ -1,0 +1,110 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { transformSync } from 'esbuild';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import {
+  buildPrograms,
+  listAnswerTopics,
+  readAnswers,
+} from '../../../../engine/answers/answers.ts';
+import { finishGrade, grade, type SuitePool } from '../../../../engine/grade.ts';
+import { ROOT } from '../../../../engine/paths.ts';
+import { LABS } from '../../../../labs/index.ts';
+import {
+  buildHints,
+  hintsFolder,
+  readFiles,
+  writeProgram,
+  writeProject,
+} from '../../../../tools/answers/program-folders.ts';
+import { readSkeletons } from '../../../../tools/answers/sync-answers.ts';
+import { runTool } from '../../../../tools/check/tools.ts';
+import { openKeepingHost } from '../../../support/open-one-host.ts';
+import { describeFailure } from '../describe-failure.ts';
+
+/** A program without its comments and types. */
+const toCode = (program) =>
+  [...program.values()]
+    .map((text) => transformSync(text, { loader: 'ts', minifyWhitespace: true }).code)
+    .join('');
+
+export function testAnswers(labId: string) {
+  const lab = LABS.find(({ id }) => id === labId);
+  const answers = readAnswers(lab);
+  const programs = buildPrograms(lab);
+  // Inside the course, so that `#harness` resolves.
+  const root = path.join(ROOT, '.grades/test-answers', lab.id);
+  const folders = ['skeleton', ...answers.map(({ id }) => id)].map((id) => path.join(root, id));
+  let pool: SuitePool;
+
+  beforeAll(async () => {
+    for (const [index, program] of programs.entries()) writeProgram(lab, folders[index], program);
+    writeProject(root);
+    pool = await openKeepingHost(lab);
+  });
+  afterAll(async () => {
+    await pool.workers.end();
+    fs.rmSync(root, { recursive: true });
+  });
+
+  /** The scenarios that must pass as soon as one of these steps is done. */
+  const listScenarios = (steps) =>
+    pool.suite.filter(({ scenario }) => steps.includes(scenario.steps[0])).map(({ id }) => id);
+  const listOwnScenarios = (steps) =>
+    pool.suite
+      .filter(({ scenario }) => scenario.steps.some((id) => steps.includes(id)))
+      .map(({ id }) => id);
+
+  async function listFailures(folder, only, seeds?: number) {
+    expect(only).not.toEqual([]);
+    const entry = path.join(folder, 'index.ts');
+    const options = { target: { lab }, entry, only, seeds, base: 'solution' };
+    return (await finishGrade(grade(options, pool))).rows.flatMap(describeFailure);
+  }
+
+  test('every step has an answer', () => {
+    expect(answers.map(({ id }) => id)).toEqual(listAnswerTopics(lab).map(({ id }) => id));
+  });
+
+  test('the answers lead from the skeleton to the hints alternate', async () => {
+    const advice = `Run: npx tsx grader/tools/answers/edit.ts ${lab.id}`;
+    expect(programs[0], advice).toEqual(readSkeletons(lab));
+    expect(readFiles(path.join(ROOT, hintsFolder(lab))), advice).toEqual(
+      await buildHints(lab, programs.at(-1)),
+    );
+  });
+
+  test('every program type-checks and passes the linter', async () => {
+    expect(await runTool('typescript', 'tsc', '-p', root, '--singleThreaded')).toEqual([]);
+    const changed = programs.flatMap((program, index) =>
+      [...program].flatMap(([name, text]) =>
+        text === programs[index - 1]?.get(name) ? [] : path.join(folders[index], name),
+      ),
+    );
+    // Like a skeleton, an unfinished program has TODO comments and unused parameters.
+    const allowed = ['--allow=no-warning-comments', '--allow=no-unused-vars'];
+    expect(
+      await runTool('oxlint', 'oxlint', '--format=unix', '--no-ignore', ...allowed, ...changed),
+    ).toEqual([]);
+  });
+
+  describe.each(answers.map(({ id, steps }, index) => [id, steps, index]))(
+    'answer %s',
+    (_, steps, index) => {
+      test('passes its step, and the earlier steps on one seed', async () => {
+        const own = listOwnScenarios(steps);
+        expect(await listFailures(folders[index + 1], own)).toEqual([]);
+        const earlier = listScenarios(answers.slice(0, index).flatMap((answer) => answer.steps));
+        if (index > 0) expect(await listFailures(folders[index + 1], earlier, 1)).toEqual([]);
+      });
+
+      if (toCode(programs[index]) !== toCode(programs[index + 1]))
+        test('is needed: the previous program fails the step', async () => {
+          const failures = [];
+          for (const id of listOwnScenarios(steps))
+            if (failures.length === 0) failures.push(...(await listFailures(folders[index], [id])));
+          expect(failures).not.toEqual([]);
+        });
+    },
+  );
+}

@@ -1,0 +1,110 @@
+/** Keeps a lab's answer pages in step with editable copies of their programs. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { formatAnswerPage } from '../../engine/answers/answer-page.ts';
+import { buildPrograms, readAnswers } from '../../engine/answers/answers.ts';
+import type { Answer, ProgramFiles } from '../../engine/answers/answers.ts';
+import { findSkeleton } from '../../engine/loader/skeletons.ts';
+import { displayPath, GRADES_FOLDER, ROOT } from '../../engine/paths.ts';
+import type { Lab } from '../../labs/index.ts';
+import { fillPage } from './fill-page.ts';
+import { hasConflict, mergeChange } from './git-text.ts';
+import { buildHints, formatCode, hintsFolder, readFiles } from './program-folders.ts';
+import { writeFiles, writeProgram, writeProject } from './program-folders.ts';
+
+export const editFolder = (lab: Lab): string => path.join(GRADES_FOLDER, 'edit-answers', lab.id);
+
+/** A step's program and the one before it, as of the last time that the step was synced. */
+type Synced = { readonly before: [string, string][]; readonly after: [string, string][] };
+
+/**
+ * Brings a step's folder up to date with the `previous` step's program, and returns its files. A
+ * file that was edited in both steps stays as it is if the edits overlap, as they do in a rename.
+ */
+async function syncFolder(lab: Lab, folder: string, previous: ProgramFiles): Promise<ProgramFiles> {
+  const stateFile = path.join(folder, '.synced');
+  const synced = JSON.parse(fs.readFileSync(stateFile, 'utf8')) as Synced;
+  const before = new Map(synced.before);
+  const unedited = new Map(synced.after);
+  const program = readFiles(folder, lab.given);
+  for (const name of new Set([...previous.keys(), ...program.keys()])) {
+    const text = program.get(name) ?? '';
+    const merged = mergeChange(text, before.get(name) ?? '', previous.get(name) ?? '');
+    const isEdited = text !== (unedited.get(name) ?? '');
+    const result = isEdited && hasConflict(merged) ? text : merged;
+    const file = displayPath(path.join(folder, name));
+    if (result !== merged) console.log(`Kept ${file} as you edited it, without merging.`);
+    if (result === '') program.delete(name);
+    else program.set(name, hasConflict(result) ? result : await formatCode(file, result));
+  }
+  saveFolder(lab, folder, previous, program);
+  for (const [name, text] of program)
+    if (hasConflict(text))
+      throw new Error(`${displayPath(folder)}/${name} has conflict markers. Resolve them`);
+  return program;
+}
+
+function saveFolder(lab: Lab, folder: string, before: ProgramFiles, after: ProgramFiles): void {
+  writeProgram(lab, folder, after);
+  const synced: Synced = { before: [...before], after: [...after] };
+  fs.writeFileSync(path.join(folder, '.synced'), JSON.stringify(synced));
+}
+
+function renderPage({ page, source }: Answer, before: ProgramFiles, after: ProgramFiles): string {
+  try {
+    return formatAnswerPage(fillPage(page, before, after));
+  } catch (error) {
+    throw new Error(`${source}: ${(error as Error).message}`, { cause: error });
+  }
+}
+
+export const readSkeletons = (lab: Lab): ProgramFiles =>
+  new Map(
+    lab.parts
+      .flatMap(({ files }) => files)
+      .map((name) => [name, findSkeleton(`labs/${lab.folder}/${name}`) ?? '']),
+  );
+
+/**
+ * Unpacks the programs, unless that was done before. The `hints` alternate shows whether the answers
+ * have changed since then, as after a `git pull`, in which case syncing would undo that change.
+ */
+function unpack(lab: Lab, answers: readonly Answer[]): void {
+  const root = editFolder(lab);
+  const hints = readFiles(path.join(ROOT, hintsFolder(lab)));
+  if (!fs.existsSync(root)) writeFiles(path.join(root, '.hints'), hints);
+  if (!isDeepStrictEqual(hints, readFiles(path.join(root, '.hints'))))
+    throw new Error(
+      `the answers have changed since they were unpacked. Move ${displayPath(root)} away`,
+    );
+  for (const [index, { id }] of answers.entries()) {
+    const folder = path.join(root, id.toLowerCase());
+    if (fs.existsSync(path.join(folder, '.synced'))) continue;
+    const [before, after] = buildPrograms(lab, [...answers]).slice(index);
+    if (before && after) saveFolder(lab, folder, before, after);
+  }
+  writeProject(root);
+}
+
+/** Regenerates the pages and the `hints` alternate. Returns the pages that changed. */
+export async function syncAnswers(lab: Lab): Promise<string[]> {
+  const answers = readAnswers(lab);
+  unpack(lab, answers);
+  const steps: { answer: Answer; before: ProgramFiles; after: ProgramFiles }[] = [];
+  let program = readSkeletons(lab);
+  for (const answer of answers) {
+    const before = program;
+    program = await syncFolder(lab, path.join(editFolder(lab), answer.id.toLowerCase()), before);
+    steps.push({ answer, before, after: program });
+  }
+  // Write nothing until every page is ready, so that the pages always fit together.
+  const changed = steps
+    .map(({ answer, before, after }) => ({ ...answer, text: renderPage(answer, before, after) }))
+    .filter(({ page, text }) => text !== formatAnswerPage(page));
+  const hints = await buildHints(lab, program);
+  for (const { source, text } of changed) fs.writeFileSync(path.join(ROOT, source), text);
+  writeFiles(path.join(ROOT, hintsFolder(lab)), hints);
+  writeFiles(path.join(editFolder(lab), '.hints'), hints);
+  return changed.map(({ source }) => source);
+}
