@@ -6,8 +6,13 @@ import { diffLines } from './git-text.ts';
 
 const CONTEXT_LINES = 2;
 const COMMENT = /^[+ ]\s*(\/\/|\/?\*)/;
-const DECLARATION =
-  /^(?:export |async |private )*(?:(?:function|class|type) (\w+)|const (\w+)\b.* = (?:async )?[(<{]|(?!if |for |while |switch )(#?\w+)(?:<.*>)?\((?:.*\)(?:: .*)? \{)?$)/;
+const MODIFIERS = /^(?:export |async |private )*/;
+/** The first line of a declaration: one with a keyword, a constant, or a method. */
+const DECLARATIONS = [
+  /^(?:function|class|type) (\w+)/,
+  /^const (\w+)\b.* = (?:async )?[(<{]/,
+  /^(#?\w+)(?:<.*>)?\((?:(?!.*=> \{$).*\)(?:: .*)? \{)?$/,
+];
 
 const isChange = (line: string): boolean => !line.startsWith(' ');
 const isInNewFile = (line: string): boolean => !line.startsWith('-');
@@ -22,7 +27,8 @@ function findScope(lines: readonly string[], index: number): string {
     const code = line.slice(1).trimStart();
     const indent = line.length - code.length;
     if (code === '' || code.startsWith(')') || indent >= depth) continue;
-    const name = DECLARATION.exec(code)?.slice(1).find(Boolean);
+    const bare = code.replace(MODIFIERS, '');
+    const name = DECLARATIONS.map((pattern) => pattern.exec(bare)?.[1]).find(Boolean);
     if (name !== undefined && depth < Infinity) return name;
     depth = indent;
   }

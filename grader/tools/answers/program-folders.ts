@@ -53,7 +53,7 @@ export const hintsFolder = (lab: Lab): string => `grader/labs/${lab.folder}/alte
 
 /** Returns the `hints` alternate: the last answer's program, using the given files in `labs/`. */
 export async function buildHints(lab: Lab, program: ProgramFiles): Promise<ProgramFiles> {
-  const note = `/** This folder is generated from the answers in solutions/${lab.folder}/steps/. */`;
+  const note = `/** This folder is generated from solutions/${lab.folder}/steps/. */`;
   const entry = (readGivenFiles(lab).get('index.ts') ?? '').replace(/^\/\*\*[^]*?\*\//, note);
   const hints = new Map<string, string>();
   for (const [name, text] of new Map(program).set('index.ts', entry)) {

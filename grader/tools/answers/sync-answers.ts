@@ -10,8 +10,15 @@ import { displayPath, GRADES_FOLDER, ROOT } from '../../engine/paths.ts';
 import type { Lab } from '../../labs/index.ts';
 import { fillPage } from './fill-page.ts';
 import { hasConflict, mergeChange } from './git-text.ts';
-import { buildHints, formatCode, hintsFolder, readFiles } from './program-folders.ts';
-import { writeFiles, writeProgram, writeProject } from './program-folders.ts';
+import {
+  buildHints,
+  formatCode,
+  hintsFolder,
+  readFiles,
+  writeFiles,
+  writeProgram,
+  writeProject,
+} from './program-folders.ts';
 
 export const editFolder = (lab: Lab): string => path.join(GRADES_FOLDER, 'edit-answers', lab.id);
 
@@ -67,7 +74,7 @@ export const readSkeletons = (lab: Lab): ProgramFiles =>
   );
 
 /**
- * Unpacks the programs, unless that was done before. The `hints` alternate shows whether the answers
+ * Unpacks any missing programs. The `hints` alternate shows whether the answers
  * have changed since then, as after a `git pull`, in which case syncing would undo that change.
  */
 function unpack(lab: Lab, answers: readonly Answer[]): void {

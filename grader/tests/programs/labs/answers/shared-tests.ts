@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { transformSync } from 'esbuild';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
   buildPrograms,
   listAnswerTopics,
@@ -19,6 +19,7 @@ import {
 } from '../../../../tools/answers/program-folders.ts';
 import { readSkeletons } from '../../../../tools/answers/sync-answers.ts';
 import { runTool } from '../../../../tools/check/tools.ts';
+import { editSources } from '../../../../tools/edit-source.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 import { describeFailure } from '../describe-failure.ts';
 
@@ -28,7 +29,10 @@ const toCode = (program) =>
     .map((text) => transformSync(text, { loader: 'ts', minifyWhitespace: true }).code)
     .join('');
 
-export function testAnswers(labId: string) {
+/** A mistake that a step must catch, as an edit to the program after that step. */
+type Mistake = { step: string; mistake: string; from: string | RegExp; to: string };
+
+export function testAnswers(labId: string, mistakes: Mistake[] = []) {
   const lab = LABS.find(({ id }) => id === labId);
   const answers = readAnswers(lab);
   const programs = buildPrograms(lab);
@@ -88,23 +92,37 @@ export function testAnswers(labId: string) {
     ).toEqual([]);
   });
 
-  describe.each(answers.map(({ id, steps }, index) => [id, steps, index]))(
-    'answer %s',
-    (_, steps, index) => {
-      test('passes its step, and the earlier steps on one seed', async () => {
-        const own = listOwnScenarios(steps);
-        expect(await listFailures(folders[index + 1], own)).toEqual([]);
-        const earlier = listScenarios(answers.slice(0, index).flatMap((answer) => answer.steps));
-        if (index > 0) expect(await listFailures(folders[index + 1], earlier, 1)).toEqual([]);
-      });
+  async function findFailure(folder, steps, isFailure = (_verdict) => true) {
+    for (const id of listOwnScenarios(steps)) {
+      const [failure] = await listFailures(folder, [id]);
+      if (failure && isFailure(failure.verdict)) return failure;
+    }
+  }
 
-      if (toCode(programs[index]) !== toCode(programs[index + 1]))
-        test('is needed: the previous program fails the step', async () => {
-          const failures = [];
-          for (const id of listOwnScenarios(steps))
-            if (failures.length === 0) failures.push(...(await listFailures(folders[index], [id])));
-          expect(failures).not.toEqual([]);
-        });
+  const cases = answers.map(({ id, steps }, index) => ({ id, steps, index }));
+
+  test.each(cases)(
+    '$id passes its step, and earlier ones on one seed',
+    async ({ steps, index }) => {
+      expect(await listFailures(folders[index + 1], listOwnScenarios(steps))).toEqual([]);
+      const earlier = listScenarios(answers.slice(0, index).flatMap((answer) => answer.steps));
+      if (index > 0) expect(await listFailures(folders[index + 1], earlier, 1)).toEqual([]);
     },
   );
+
+  const withCode = cases.filter(
+    ({ index }) => toCode(programs[index]) !== toCode(programs[index + 1]),
+  );
+
+  test.each(withCode)('$id fails without its answer', async ({ steps, index }) => {
+    expect(await findFailure(folders[index], steps)).toBeDefined();
+  });
+
+  test.each(mistakes)('$step catches: $mistake', async ({ step, mistake, from, to }) => {
+    const { steps, index } = cases.find(({ id }) => id === step);
+    const edited = editSources(Object.fromEntries(programs[index + 1]), from, to);
+    const folder = path.join(root, mistake.replaceAll(/\W+/g, '-'));
+    writeProgram(lab, folder, new Map(Object.entries(edited)));
+    expect(await findFailure(folder, steps, (verdict) => verdict === 'fail')).toBeDefined();
+  });
 }
