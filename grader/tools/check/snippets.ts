@@ -32,6 +32,7 @@ export async function checkSnippets(
   for (const [file, { fences }] of pages) {
     const edits: FenceEdit[] = [];
     for (const fence of fences) {
+      if (isAnswerDiff(file, fence)) continue;
       const found = await loadSnippet(fence, tree, play);
       if (found === undefined) continue;
       if ('wrong' in found) problems.push({ file, line: fence.open, text: found.wrong });
@@ -42,6 +43,10 @@ export async function checkSnippets(
   }
   return problems;
 }
+
+/** A worked answer's diffs aren't excerpts. The tests of the answers apply them instead. */
+const isAnswerDiff = (file: string, { info }: CodeFence): boolean =>
+  /^solutions\/[^/]+\/steps\//.test(file) && info.startsWith('diff ');
 
 /** Drops the first `--`, as npm does. */
 const splitArguments = (args: string): string[] => {

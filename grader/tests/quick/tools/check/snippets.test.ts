@@ -65,6 +65,13 @@ describe('snippets', () => {
     expect(said[0]).toContain(`notes/a.md${why}`);
   });
 
+  it('exclude the diffs in worked answers, but not those in other pages', async () => {
+    const page = fence('diff file=raft.ts from="vote("', '+vote();');
+    const tree = treeOf({ 'notes/a.md': page, 'solutions/lab/steps/a1.md': page });
+    const problems = await checkSnippets(tree, parsePages(tree), { playOutput, fix: false });
+    expect(problems.map(({ file }) => file)).toEqual(['notes/a.md']);
+  });
+
   it('are updated by --fix, even in lists, and nothing else changes', async () => {
     const page = (printed: string, code: string): string =>
       [
