@@ -1,17 +1,17 @@
-/** Part B. Consensus with one Paxos instance for each key. */
+/** Part B. A consensus server. Use any design: you may change anything and add files. */
 import type { NodeId } from '#harness';
-import { createPaxos } from './paxos.ts';
+import { Paxos } from './paxos.ts';
 import type { AnyEnv, Consensus, Key, Text } from '../../../../../labs/lab7-project/types.ts';
 
 export function createConsensus(env: AnyEnv, servers: readonly NodeId[]): Consensus {
-  const runProposer = createPaxos<Text>(env, servers);
-  const proposers = new Map<Key, Promise<Text>>();
+  const paxos = new Paxos<Text>(env, servers);
+  const decisions = new Map<Key, Promise<Text>>();
   return {
     claim: { survives: ['loss', 'failover', 'death', 'partition', 'restart', 'clock'] },
-    propose(key: Key, value: Text): Promise<Text> {
-      const proposer = proposers.get(key) ?? runProposer(key, value);
-      proposers.set(key, proposer);
-      return proposer;
+    async propose(key, value) {
+      const decision = decisions.get(key) ?? paxos.propose(key, value);
+      decisions.set(key, decision);
+      return decision;
     },
   };
 }

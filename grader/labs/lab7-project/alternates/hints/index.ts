@@ -1,8 +1,8 @@
-/** Does what the hints say, and nothing more. The store runs one Paxos instance per log slot. */
-import type { Start } from '../../../../../labs/lab7-project/types.ts';
+/** This folder is generated from solutions/lab7-project/steps/. */
 import { createConsensus } from './consensus.ts';
 import { createRegister } from './register.ts';
 import { createStore } from './replicated-store.ts';
+import type { Start } from '../../../../../labs/lab7-project/types.ts';
 
 const CREATORS = { register: createRegister, consensus: createConsensus, store: createStore };
 

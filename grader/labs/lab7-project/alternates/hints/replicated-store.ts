@@ -1,108 +1,100 @@
-/** Part C. A store on a log, with one Paxos instance for each slot and no leader. */
+/** Part C. A store server. Use any design: you may change anything and add files. */
 import type { NodeId } from '#harness';
+import { Log, type Batch, type Call, type Command, type Decisions } from './log.ts';
+import { Paxos } from './paxos.ts';
 import type { AnyEnv, Key, Store, Text, Value } from '../../../../../labs/lab7-project/types.ts';
-import { createPaxos } from './paxos.ts';
 
-type Command =
-  | { op: 'get'; key: Key }
-  | { op: 'put'; key: Key; value: Text }
-  | { op: 'cas'; key: Key; expected: Value; value: Text };
-type Call = { id: string; command: Command };
-type Batch = readonly Call[];
-/** The sender knows the decisions for all slots before `end`. `batches` are the last of them. */
-type Decisions = { end: number; batches: readonly Batch[] };
+type ExchangeArgs = { calls: Batch; decisions: Decisions };
 
-class Log {
-  /** The calls to propose, including those of other servers. */
-  readonly pending = new Map<string, Call>();
-  readonly waiters = new Map<string, (previous: Value) => void>();
-  readonly #env: AnyEnv;
-  readonly #batches: Batch[] = [];
-  readonly #values = new Map<Key, Text>();
-  readonly #applied = new Set<string>();
+class Replica {
+  private readonly env: AnyEnv;
+  private readonly peers: readonly NodeId[];
+  private readonly paxos: Paxos<Batch>;
+  private readonly log: Log;
+  private readonly values = new Map<Key, Text>();
+  private readonly appliedIds = new Set<string>();
+  /** The calls to propose, by ID, including those of other servers. */
+  private readonly pending = new Map<string, Call>();
+  /** This server's unanswered calls, by ID. */
+  private readonly waiters = new Map<string, (previous: Value) => void>();
+  /** How many decisions each peer is known to have. */
+  private readonly peerEnds = new Map<NodeId, number>();
+  private readonly restarts: number;
+  private callCount = 0;
+  private isProposing = false;
 
-  constructor(env: AnyEnv) {
-    this.#env = env;
-    while (env.disk.load(`chosen ${this.end}`)) this.#append(env.disk.load(`chosen ${this.end}`));
+  constructor(env: AnyEnv, servers: readonly NodeId[]) {
+    this.env = env;
+    this.peers = servers.filter((server) => server !== env.id);
+    this.paxos = new Paxos(env, servers);
+    this.log = new Log(env, (call) => this.apply(call));
+    this.restarts = env.disk.load('restarts') ?? 0;
+    env.disk.save({ restarts: this.restarts + 1 });
+    env.rpc.handle('Exchange', (args: ExchangeArgs) => this.onExchange(args));
   }
 
-  get end(): number {
-    return this.#batches.length;
+  /** Puts a command in the log, and returns the value that its key had just before it. */
+  execute(command: Command): Promise<Value> {
+    const id = `${this.env.id} ${this.restarts} ${++this.callCount}`;
+    this.pending.set(id, { id, command });
+    return new Promise((resolve) => {
+      this.waiters.set(id, resolve);
+      this.env.spawn('propose', () => this.proposeBatches());
+    });
   }
 
-  listDecisions(first: number): Decisions {
-    return { end: this.end, batches: this.#batches.slice(first) };
-  }
-
-  learn({ end, batches }: Decisions): void {
-    if (end <= this.end) return;
-    const missed = batches.slice(this.end - end);
-    const cells = missed.map((batch, i) => [`chosen ${this.end + i}`, batch]);
-    this.#env.disk.save(Object.fromEntries(cells));
-    for (const batch of missed) this.#append(batch);
-  }
-
-  #append(batch: Batch): void {
-    this.#batches.push(batch);
-    for (const { id, command } of batch) {
-      this.pending.delete(id);
-      if (this.#applied.has(id)) continue;
-      this.#applied.add(id);
-      const previous = this.#values.get(command.key) ?? null;
-      if (command.op === 'put' || (command.op === 'cas' && command.expected === previous))
-        this.#values.set(command.key, command.value);
-      this.waiters.get(id)?.(previous);
-      this.waiters.delete(id);
+  private async proposeBatches(): Promise<void> {
+    if (this.isProposing) return;
+    this.isProposing = true;
+    while (this.waiters.size > 0) {
+      const slot = this.log.end;
+      const batch = [...this.pending.values()];
+      for (const peer of this.peers) this.env.spawn('exchange', () => this.exchange(peer, batch));
+      const decided = await this.paxos.propose(String(slot), batch);
+      this.log.learn({ end: slot + 1, batches: [decided] });
     }
+    this.isProposing = false;
+  }
+
+  private apply({ id, command }: Call): void {
+    this.pending.delete(id);
+    if (this.appliedIds.has(id)) return;
+    this.appliedIds.add(id);
+    const previous = this.values.get(command.key) ?? null;
+    if (command.op === 'put' || (command.op === 'cas' && command.expected === previous))
+      this.values.set(command.key, command.value);
+    this.waiters.get(id)?.(previous);
+    this.waiters.delete(id);
+  }
+
+  /** Tells a peer about the pending calls, and brings whichever log is shorter up to date. */
+  private async exchange(peer: NodeId, calls: Batch): Promise<void> {
+    const args = { calls, decisions: this.log.listDecisions(this.peerEnds.get(peer) ?? 0) };
+    const reply: Decisions | undefined = await this.env.rpc.call(peer, 'Exchange', args);
+    if (reply === undefined) return;
+    this.peerEnds.set(peer, reply.end);
+    this.log.learn(reply);
+  }
+
+  private onExchange({ calls, decisions }: ExchangeArgs): Decisions {
+    for (const call of calls) this.pending.set(call.id, call);
+    this.log.learn(decisions);
+    return this.log.listDecisions(decisions.end);
   }
 }
 
 export function createStore(env: AnyEnv, servers: readonly NodeId[]): Store {
-  const propose = createPaxos<Batch>(env, servers);
-  const log = new Log(env);
-  /** How many decisions each of the other servers is known to have. */
-  const ends = new Map<NodeId, number>();
-  let callCount = 0;
-  let isProposing = false;
-  const restarts: number = (env.disk.load('restarts') ?? 0) + 1;
-  env.disk.save({ restarts });
-
-  env.rpc.handle('Exchange', ({ calls, ...decisions }: Decisions & { calls: Batch }) => {
-    for (const call of calls) log.pending.set(call.id, call);
-    log.learn(decisions);
-    return log.listDecisions(decisions.end);
-  });
-
-  async function exchange(server: NodeId, calls: Batch): Promise<void> {
-    const args = { calls, ...log.listDecisions(ends.get(server) ?? 0) };
-    const reply: Decisions | undefined = await env.rpc.call(server, 'Exchange', args);
-    if (reply === undefined) return;
-    ends.set(server, reply.end);
-    log.learn(reply);
-  }
-
-  async function proposeBatches(): Promise<void> {
-    isProposing = true;
-    while (log.waiters.size > 0) {
-      const [slot, batch] = [log.end, [...log.pending.values()]];
-      for (const server of servers) if (server !== env.id) void exchange(server, batch);
-      log.learn({ end: slot + 1, batches: [await propose(String(slot), batch)] });
-    }
-    isProposing = false;
-  }
-
-  function execute(command: Command): Promise<Value> {
-    const id = `${env.id} ${restarts} ${++callCount}`;
-    log.pending.set(id, { id, command });
-    const result = new Promise<Value>((resolve) => void log.waiters.set(id, resolve));
-    if (!isProposing) void proposeBatches();
-    return result;
-  }
-
+  const replica = new Replica(env, servers);
   return {
     claim: { survives: ['loss', 'failover', 'death', 'partition', 'restart', 'clock'] },
-    get: (key) => execute({ op: 'get', key }),
-    put: async (key, value) => void (await execute({ op: 'put', key, value })),
-    cas: (key, expected, value) => execute({ op: 'cas', key, expected, value }),
+    async get(key) {
+      return replica.execute({ op: 'get', key });
+    },
+    async put(key, value) {
+      await replica.execute({ op: 'put', key, value });
+    },
+    async cas(key, expected, value) {
+      return replica.execute({ op: 'cas', key, expected, value });
+    },
   };
 }
