@@ -1,4 +1,6 @@
-/** The store that the hints describe, with nothing added. */
+/** This folder is generated from solutions/lab4-kv/steps/. */
+export * from '../../../../../labs/lab4-kv/types.ts'; // First, so that it's loaded before any of your files.
+
 import { createClerk } from './clerk.ts';
 import { startWith } from '../../../../../labs/lab4-kv/node.ts';
 import { createReadIndexServer } from './reads.ts';

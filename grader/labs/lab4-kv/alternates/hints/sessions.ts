@@ -1,4 +1,4 @@
-/** The store's data and sessions, as one plain value that all servers agree on. */
+/** B3 and part C. The store's data and sessions, as one plain value that all servers agree on. */
 import type { Plain } from '#harness';
 import { store } from './store.ts';
 import {
@@ -10,7 +10,7 @@ import {
   type KvState,
 } from '../../../../../labs/lab4-kv/types.ts';
 
-/** A clerk's last call. */
+/** A session: the last call that was executed for a clerk, and its result. */
 type LastCall = {
   readonly clientId: string;
   readonly sequenceNum: number;
@@ -20,17 +20,22 @@ type LastCall = {
 type State = { readonly data: Plain; readonly sessions: readonly LastCall[] };
 type ExecutedRequest = { readonly state: KvState; readonly reply: ClientRequestReply };
 
+/** Executes a request, unless its session shows that it is a duplicate. */
 function answerRequest(state: State, { operation, session }: ClientRequestArgs): ExecutedRequest {
   if (session === undefined) {
     const { state: data, answer } = store.execute(state.data, operation);
     return { state: { ...state, data }, reply: { status: 'ok', answer } };
   }
+
   const { clientId, sequenceNum } = session;
   const last = state.sessions.find((call) => call.clientId === clientId);
   if (last === undefined) return { state, reply: { status: 'session-expired' } };
-  if (sequenceNum === last.sequenceNum)
+  if (sequenceNum <= last.sequenceNum) {
+    // The clerk has moved on from an older call, so nobody needs that result.
+    if (sequenceNum < last.sequenceNum) return { state, reply: { status: 'unknown' } };
     return { state, reply: { status: 'ok', answer: last.answer } };
-  if (sequenceNum < last.sequenceNum) return { state, reply: { status: 'unknown' } };
+  }
+
   const { state: data, answer } = store.execute(state.data, operation);
   const others = state.sessions.filter((call) => call !== last);
   const sessions = [...others, { clientId, sequenceNum, answer }];

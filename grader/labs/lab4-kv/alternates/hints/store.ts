@@ -1,10 +1,11 @@
-/** The four operations on plain data, without replication. */
+/** Step A1. The four operations on plain data, without replication. */
 import type { Answer, Operation, Store, Value } from '../../../../../labs/lab4-kv/types.ts';
 
 /** Maps keys to values. Note that even `{}` inherits a `constructor` property. */
 type Data = { readonly [key: string]: string };
 
-function newValue(old: Value, operation: Operation): Value {
+/** Returns what a key holds after an operation, if it held `old` before. */
+function computeValue(old: Value, operation: Operation): Value {
   switch (operation.op) {
     case 'get':
       return old;
@@ -21,11 +22,11 @@ function newValue(old: Value, operation: Operation): Value {
 function execute(data: Data, operation: Operation): { state: Data; answer: Answer } {
   const { key } = operation;
   const old = Object.hasOwn(data, key) ? (data[key] ?? null) : null;
-  const value = newValue(old, operation);
+  const value = computeValue(old, operation);
   if (value !== null) return { state: { ...data, [key]: value }, answer: old };
-  const rest = { ...data };
-  delete rest[key];
-  return { state: rest, answer: old };
+  const state = { ...data };
+  delete state[key];
+  return { state, answer: old };
 }
 
 export const store: Store = {
