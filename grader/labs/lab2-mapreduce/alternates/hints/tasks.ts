@@ -7,7 +7,7 @@ export function partitionPairs(
   job: Pick<Job, 'reducers' | 'partition'>,
 ): readonly (readonly Pair[])[] {
   const lists: Pair[][] = Array.from({ length: job.reducers }, () => []);
-  for (const pair of pairs) lists[job.partition(pair[0])]?.push(pair);
+  for (const [key, value] of pairs) lists[job.partition(key)]?.push([key, value]);
   return lists;
 }
 
@@ -21,5 +21,6 @@ export function groupByKey(
     values.push(value);
     groups.set(key, values);
   }
+  // The keys of a Map are distinct, so there are no ties.
   return [...groups].toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
