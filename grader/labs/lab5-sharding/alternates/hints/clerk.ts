@@ -1,7 +1,7 @@
 /** The clerk that clients call. It routes each shard's Lab 4 clerk to that shard's owner. */
-import type { Args, Method, Millis, NodeId, Reply } from '#harness';
+import type { Args, Millis, NodeId, Reply } from '#harness';
 import { start as kvNode } from '#lab4';
-import type { CallOptions, Clerk, ClientRequestArgs, KvProtocol, Operation, Outcome } from '#lab4';
+import type { CallOptions, Clerk, ClientRequestArgs, Operation, Outcome } from '#lab4';
 import { Configs } from './configs.ts';
 import { shardOf } from '../../../../../labs/lab5-sharding/types.ts';
 import type {
@@ -20,12 +20,14 @@ import {
 
 /** Placeholder server IDs for a Lab 4 clerk. Each is an index into a group's server list. */
 const PLACES: readonly NodeId[] = ['0', '1', '2'];
+/** The pause before a retry, and between reads of the map. */
 const PAUSE: Millis = 50;
+/** The longest wait for a reply before the clerk suspects that its map is stale. */
 const MAX_TIMEOUT: Millis = 1000;
 
-export type Protocol = KvProtocol & ShardProtocol;
-export type OwnerReply<M extends Method<ShardProtocol>> =
-  | Exclude<Reply<Protocol, M>, WrongGroup>
+/** A group's reply, with `not-leader` in place of `wrong-group`. */
+export type OwnerReply<M extends keyof ShardProtocol> =
+  | Exclude<Reply<ShardProtocol, M>, WrongGroup>
   | { status: 'not-leader' };
 
 export class RoutedClerk implements Clerk {
@@ -56,8 +58,7 @@ export class RoutedClerk implements Clerk {
 
   /**
    * B2. Sends a request to a server of the shard's current owner. Returns the reply, or undefined
-   * on a timeout. A Lab 4 clerk doesn't understand `wrong-group`, so decide how to handle that
-   * reply and what to return instead.
+   * on a timeout. A Lab 4 clerk doesn't understand `wrong-group`, so it gets `not-leader` instead.
    */
   async route(
     shard: Shard,
@@ -70,30 +71,37 @@ export class RoutedClerk implements Clerk {
     return this.sendToOwner(shard, place, method, request, timeout);
   }
 
-  /** Sends one request, and turns `wrong-group` into `not-leader`. */
-  async sendToOwner<M extends Method<ShardProtocol>>(
+  /** Like `route`, but for any request that a group handles. */
+  async sendToOwner<M extends keyof ShardProtocol>(
     shard: Shard,
     place: number,
     method: M,
-    args: Args<Protocol, M>,
+    request: Args<ShardProtocol, M>,
     timeout: Millis,
   ): Promise<OwnerReply<M> | undefined> {
     const deadline = this.env.now() + timeout;
-    const { shards, groups } = this.configs.newest;
-    const servers = groups[shards[shard] ?? ''];
-    if (servers) {
-      const server = servers[place % servers.length] as NodeId;
+    const server = this.findServer(shard, place);
+    if (server !== undefined) {
       const options = { timeout: Math.min(timeout, MAX_TIMEOUT) };
-      const reply = await this.env.rpc.call(server, method, args, options);
+      const reply = await this.env.rpc.call(server, method, request, options);
       if (reply === undefined) this.refreshMap();
       if (reply?.status !== 'wrong-group') return reply as OwnerReply<M> | undefined;
     }
+    // The shard has no owner in our map, or that owner doesn't serve it.
     this.refreshMap();
     await this.env.sleep(Math.min(PAUSE, deadline - this.env.now()));
     return { status: 'not-leader' };
   }
 
-  /** Reads the directory in the background, unless it is doing so already. */
+  /** Returns a server of the shard's owner in the newest known map, if it has an owner. */
+  findServer(shard: Shard, place: number): NodeId | undefined {
+    const { shards, groups } = this.configs.newest;
+    const owner = shards[shard];
+    const servers = owner ? groups[owner] : undefined;
+    return servers?.[place % servers.length];
+  }
+
+  /** Starts reading the directory in the background, unless a read is already running. */
   refreshMap(): void {
     if (this.isReadingMap) return;
     this.isReadingMap = true;

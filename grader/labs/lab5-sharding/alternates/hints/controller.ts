@@ -1,6 +1,5 @@
 /** Changes the shard map and migrates shards. Several controllers may run concurrently. */
 import type { Args, Millis, NodeId, Reply } from '#harness';
-import type { Key, KvProtocol, Operation } from '#lab4';
 import { movesOf, nextConfig, type Move } from './balance.ts';
 import { Configs } from './configs.ts';
 import type {
@@ -12,30 +11,35 @@ import type {
   ShardProtocol,
 } from '../../../../../labs/lab5-sharding/types.ts';
 
+/** How long to wait for one server's reply. */
 const TIMEOUT: Millis = 300;
+/** The pause after no server of a group has accepted a request. */
 const PAUSE: Millis = 50;
 
-type Protocol = KvProtocol & ShardProtocol;
 type Step = 'FreezeShard' | 'InstallShard' | 'DeleteShard';
-type Accepted<M extends Step> = Extract<Reply<Protocol, M>, { status: 'ok' }>;
-
-const movedKey = (num: number): Key => `moved/${num}`;
+/** The `ok` reply to a migration request. */
+type Accepted<M extends Step> = Extract<Reply<ShardProtocol, M>, { status: 'ok' }>;
 
 class ShardController implements Controller {
   readonly env: ClientEnv;
   readonly configs: Configs;
+  /** Resolves when the migrations that this controller found at startup are complete. */
   readonly recovery: Promise<void>;
-  /** The newest configuration whose migrations this controller has run. */
+  /** The newest configuration whose migrations this controller has finished. */
   finishedNum = 0;
-  /** The read of the completion record that is in flight, shared by all migrations. */
-  recordCheck: Promise<boolean> | undefined;
 
   constructor(env: ClientEnv, directory: readonly NodeId[]) {
     this.env = env;
     this.configs = new Configs(env, directory);
-    this.recovery = this.configs.read().then(() => this.finishNewest());
+    this.recovery = this.recover();
   }
 
+  async recover(): Promise<void> {
+    await this.configs.read();
+    await this.finishNewest();
+  }
+
+  /** A3: read, compute and write the next configuration, even in a race. B3: migrate shards. */
   async change(change: Change): Promise<Changed> {
     await this.recovery;
     while (true) {
@@ -49,18 +53,19 @@ class ShardController implements Controller {
     }
   }
 
-  /** Runs all migrations of the newest configuration, and records that they are complete. */
+  /** Runs all migrations of the newest configuration, whichever controller wrote it. */
   async finishNewest(): Promise<void> {
-    const { previous, newest, directory } = this.configs;
+    const { previous, newest } = this.configs;
     if (this.finishedNum === newest.num) return;
     await Promise.all(movesOf(previous, newest).map((move) => this.moveShard(move)));
-    const record: Operation = { op: 'put', key: movedKey(newest.num), value: 'done' };
-    while ((await directory.call(record)).status !== 'ok');
+    await this.configs.recordMoved();
     this.finishedNum = newest.num;
   }
 
-  async moveShard({ shard, num, from, to }: Move): Promise<void> {
-    if (!from) {
+  /** B3: freeze, install. B5: delete. Try a group's servers in turn until one replies `ok`. */
+  async moveShard(move: Move): Promise<void> {
+    const { shard, num, from, to } = move;
+    if (from === null) {
       await this.send(to, 'InstallShard', { shard, num, state: null });
       return;
     }
@@ -71,30 +76,23 @@ class ShardController implements Controller {
     await this.send(from, 'DeleteShard', { shard, num });
   }
 
-  /** Repeats a request until it is accepted. Returns undefined if the migrations are complete. */
+  /**
+   * Repeats a request until one of a group's servers replies `ok`. Returns undefined if the
+   * configuration's migrations turn out to be complete.
+   */
   async send<M extends Step>(
     servers: readonly NodeId[],
     method: M,
-    args: Args<Protocol, M>,
+    args: Args<ShardProtocol, M>,
   ): Promise<Accepted<M> | undefined> {
     while (true) {
       for (const server of servers) {
         const reply = await this.env.rpc.call(server, method, args, { timeout: TIMEOUT });
         if (reply?.status === 'ok') return reply as Accepted<M>;
       }
-      if (await this.isRecorded(args.num)) return undefined;
+      if (await this.configs.hasMoved()) return undefined;
       await this.env.sleep(PAUSE);
     }
-  }
-
-  isRecorded(num: number): Promise<boolean> {
-    this.recordCheck ??= this.configs.directory
-      .call({ op: 'get', key: movedKey(num) })
-      .then((outcome) => {
-        this.recordCheck = undefined;
-        return outcome.status === 'ok' && outcome.answer !== null;
-      });
-    return this.recordCheck;
   }
 }
 

@@ -17,9 +17,10 @@ import type {
 /** The key/value state machine and the replication layer from your Lab 4 server. */
 const { kv, createReplica } = kvNode;
 
+/** The commands that the RPC handlers put into the log. */
+type Command = ClientRequestArgs | { register: Shard } | StepCommand;
 type StepCommand = MoveArgs &
   ({ step: 'freeze' } | { step: 'install'; state: KvState | null } | { step: 'delete' });
-type Command = ClientRequestArgs | { register: Shard } | StepCommand;
 
 export class ShardGroup implements Group, Machine {
   readonly id: GroupId;
@@ -27,16 +28,16 @@ export class ShardGroup implements Group, Machine {
   /** The functions that operate on a shard's state. */
   readonly kv: Kv;
   holdings: Holdings = {};
-  /** The index of the last registration, and how many that entry has held so far. */
-  registrations = { index: 0, count: 0 };
+  /** The log index of the last registration, and its position among those in that entry. */
+  lastRegistration = { index: 0, position: 0 };
 
   constructor(
     env: GroupEnv,
     group: { readonly id: GroupId; readonly servers: readonly NodeId[] },
     createRaft: CreateRaft,
-    functions: Kv,
+    shardKv: Kv,
   ) {
-    this.kv = functions;
+    this.kv = shardKv;
     this.id = group.id;
     this.replica = createReplica(env, group.servers, createRaft, this);
     const { rpc } = env;
@@ -65,27 +66,41 @@ export class ShardGroup implements Group, Machine {
 
   /** B1: requests, registrations and new shards. B3: freeze, install with state. B5: delete. */
   apply(index: Index, command: Plain): Plain {
-    const entry = Object(command) as Command;
+    if (typeof command !== 'object' || command === null) return null;
+    const entry = command as Command;
     if ('operation' in entry) return this.applyRequest(entry);
     if ('register' in entry) return this.applyRegistration(index, entry.register);
-    return 'step' in entry ? this.applyStep(entry) : null;
+    if ('step' in entry) return this.applyStep(entry);
+    return null;
+  }
+
+  /** Runs `update` on a shard's state and returns its reply, if this group serves the shard. */
+  updateShard(shard: Shard, update: (state: KvState) => { state: KvState; reply: Plain }): Plain {
+    const held = this.holdings[shard];
+    if (!held || !isServing(held)) return { status: 'wrong-group' };
+    const { state, reply } = update(held.state);
+    this.setHolding(shard, { ...held, state });
+    return reply;
+  }
+
+  setHolding(shard: Shard, held: Holding | undefined): void {
+    if (held) this.holdings = { ...this.holdings, [shard]: held };
   }
 
   applyRequest(request: ClientRequestArgs): Plain {
     const shard = shardOf(request.operation.key);
-    if (!isServing(this.holdings[shard])) return { status: 'wrong-group' };
-    const { state, reply } = this.kv.answerRequest(this.stateOf(shard), request);
-    this.setState(shard, state);
-    return reply;
+    return this.updateShard(shard, (state) => this.kv.answerRequest(state, request));
   }
 
   applyRegistration(index: Index, shard: Shard): Plain {
-    if (!isServing(this.holdings[shard])) return { status: 'wrong-group' };
-    const count = this.registrations.index === index ? this.registrations.count + 1 : 1;
-    this.registrations = { index, count };
-    const clientId = `${this.id}/${index}/${count}`;
-    this.setState(shard, this.kv.openSession(this.stateOf(shard), clientId));
-    return { status: 'ok', clientId };
+    const last = this.lastRegistration;
+    const position = last.index === index ? last.position + 1 : 1;
+    this.lastRegistration = { index, position };
+    const clientId = `${this.id}/${index}/${position}`;
+    return this.updateShard(shard, (state) => ({
+      state: this.kv.openSession(state, clientId),
+      reply: { status: 'ok', clientId },
+    }));
   }
 
   applyStep(command: StepCommand): Plain {
@@ -105,18 +120,6 @@ export class ShardGroup implements Group, Machine {
         this.setHolding(shard, remove(held, num));
         return { status: 'ok' };
     }
-  }
-
-  stateOf(shard: Shard): KvState {
-    return (this.holdings[shard] as Holding).state;
-  }
-
-  setState(shard: Shard, state: KvState): void {
-    this.setHolding(shard, { ...(this.holdings[shard] as Holding), state });
-  }
-
-  setHolding(shard: Shard, held: Holding | undefined): void {
-    if (held) this.holdings = { ...this.holdings, [shard]: held };
   }
 
   /** B1. Returns everything that the group holds, as in Lab 4. */

@@ -17,19 +17,19 @@ export function isServing(held: Holding | undefined): boolean {
 }
 
 /**
- * B3. Returns the holding after a freeze, and the state to send to the new owner. C1: `state` is
- * null if the shard has already moved on, and undefined if it hasn't arrived yet.
+ * B3. Returns the holding after a freeze, and the state to send to the new owner, which is
+ * undefined if the shard hasn't arrived yet. C1: it is null if the shard has already moved on.
  */
 export function freeze(
   held: Holding | undefined,
   num: number,
 ): { held: Holding | undefined; state: KvState | null | undefined } {
   if (!held) return { held, state: undefined };
-  if (num > held.num) {
-    if (!isServing(held)) return { held, state: undefined };
-    return { held: { num, state: held.state, isFrozen: true }, state: held.state };
-  }
-  return { held, state: num === held.num && held.isFrozen ? held.state : null };
+  // A later migration, or this one's install, has already happened here.
+  if (num < held.num || (num === held.num && !held.isFrozen)) return { held, state: null };
+  if (isServing(held)) return { held: { ...held, num, isFrozen: true }, state: held.state };
+  // The copy was frozen either by this migration, or by an earlier one and is out of date.
+  return { held, state: num === held.num ? held.state : undefined };
 }
 
 /** B1. Returns the holding after an install. A new shard's state is Lab 4's `kv.empty`. */
@@ -38,10 +38,11 @@ export function install(
   num: number,
   state: KvState,
 ): Holding | undefined {
-  return !held || num > held.num ? { num, state, isFrozen: false } : held;
+  if (held && num <= held.num) return held;
+  return { num, state, isFrozen: false };
 }
 
 /** B5. Returns the holding after a delete. */
 export function remove(held: Holding | undefined, num: number): Holding | undefined {
-  return held?.isFrozen && held.num === num ? { ...held, state: null } : held;
+  return held?.isFrozen && num === held.num ? { ...held, state: null } : held;
 }

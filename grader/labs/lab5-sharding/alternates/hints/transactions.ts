@@ -1,11 +1,11 @@
 /** Part D (challenge): atomic transactions across shards. */
-import type { Args, Method, Millis, NodeId, Plain } from '#harness';
+import type { Args, Millis, NodeId, Plain } from '#harness';
 import type { CreateRaft, Index } from '#lab3';
-import { start as kvNode } from '#lab4';
-import type { Clerk, Key, Kv, KvState, Operation, Value } from '#lab4';
-import { RoutedClerk, type OwnerReply, type Protocol } from './clerk.ts';
+import { DEADLINE, start as kvNode, type Clerk, type Key, type Operation, type Value } from '#lab4';
+import { RoutedClerk, type OwnerReply } from './clerk.ts';
 import { ShardGroup } from './group.ts';
-import { isServing } from './holdings.ts';
+import { decide, lockingKv, parseId, prepare } from './locks.ts';
+import type { DecideArgs, LockingState, PrepareArgs } from './locks.ts';
 import { decisionKey, shardOf } from '../../../../../labs/lab5-sharding/types.ts';
 import type {
   ClientEnv,
@@ -26,86 +26,9 @@ import type {
   RoutedReply,
 } from '../../../../../labs/lab5-sharding/with-calls.ts';
 
-const { kv } = kvNode;
-const DEADLINE: Millis = 10_000;
-const TIMEOUT: Millis = 300;
-const PAUSE: Millis = 20;
-/** How long a lock may block a clerk before the clerk tries to abort its transaction. */
-const PATIENCE: Millis = 150;
-/** The same for a clerk that has come back with a new transaction after being aborted. */
-const LONG_PATIENCE: Millis = 1000;
-
-// ---- The group ----
-
-/** A transaction's locked keys in one shard. Its `cas` operations are the pending writes. */
-type Lock = { readonly id: TransactionId; readonly operations: readonly TransactionOperation[] };
-type LockingState = {
-  readonly store: KvState;
-  readonly locks: readonly Lock[];
-  /** For each clerk, the highest sequence number of a decided transaction. */
-  readonly lastDecided: { readonly [clerkId: string]: number };
-};
-type PrepareArgs = Args<ShardProtocol, 'PrepareTransaction'>;
-type DecideArgs = Args<ShardProtocol, 'DecideTransaction'>;
 type TransactionCommand =
   | ({ transaction: 'prepare' } & PrepareArgs)
   | ({ transaction: 'decide' } & DecideArgs);
-type Applied = { state: LockingState; reply: Plain };
-
-function parseId(id: TransactionId): { clerkId: string; sequenceNum: number } {
-  const [clerkId, sequenceNum] = id.split('#');
-  return { clerkId: clerkId as string, sequenceNum: Number(sequenceNum) };
-}
-
-function lockOn(state: LockingState, key: Key): Lock | undefined {
-  return state.locks.find((lock) => lock.operations.some((operation) => operation.key === key));
-}
-
-const lockingKv: Kv = {
-  empty: { store: kv.empty, locks: [], lastDecided: {} },
-  answerRequest(plain, request) {
-    const state = plain as LockingState;
-    const lock = lockOn(state, request.operation.key);
-    if (lock) {
-      const reply = { status: 'unknown', by: lock.id } as const;
-      return { state, reply };
-    }
-    const { state: store, reply } = kv.answerRequest(state.store, request);
-    return { state: { ...state, store }, reply };
-  },
-  openSession(plain, clientId) {
-    const state = plain as LockingState;
-    return { ...state, store: kv.openSession(state.store, clientId) };
-  },
-  read: (plain, key) => kv.read((plain as LockingState).store, key),
-};
-
-function prepare(state: LockingState, { id, operations }: PrepareArgs): Applied {
-  const { clerkId, sequenceNum } = parseId(id);
-  if (sequenceNum <= (state.lastDecided[clerkId] ?? 0)) return { state, reply: { status: 'over' } };
-  for (const { key } of operations) {
-    const lock = lockOn(state, key);
-    if (lock && lock.id !== id) return { state, reply: { status: 'locked', by: lock.id } };
-  }
-  const answers = operations.map(({ key }) => kv.read(state.store, key));
-  const locks = [...state.locks.filter((lock) => lock.id !== id), { id, operations }];
-  return { state: { ...state, locks }, reply: { status: 'prepared', answers } };
-}
-
-function decide(state: LockingState, { id, commit }: DecideArgs): Applied {
-  let { store } = state;
-  const pending = state.locks.find((lock) => lock.id === id)?.operations ?? [];
-  for (const operation of pending) {
-    if (!commit || operation.op !== 'cas') continue;
-    const { key, value } = operation;
-    store = kv.answerRequest(store, { operation: { op: 'put', key, value } }).state;
-  }
-  const locks = state.locks.filter((lock) => lock.id !== id);
-  const { clerkId, sequenceNum } = parseId(id);
-  const highest = Math.max(sequenceNum, state.lastDecided[clerkId] ?? 0);
-  const lastDecided = { ...state.lastDecided, [clerkId]: highest };
-  return { state: { store, locks, lastDecided }, reply: { status: 'ok' } };
-}
 
 class LockingGroup extends ShardGroup {
   constructor(
@@ -120,40 +43,53 @@ class LockingGroup extends ShardGroup {
   }
 
   override apply(index: Index, command: Plain): Plain {
-    const entry = Object(command) as TransactionCommand;
-    if (entry.transaction === undefined) return super.apply(index, command);
-    if (!isServing(this.holdings[entry.shard])) return { status: 'wrong-group' };
-    const before = this.stateOf(entry.shard) as LockingState;
-    const { state, reply } =
-      entry.transaction === 'prepare' ? prepare(before, entry) : decide(before, entry);
-    this.setState(entry.shard, state);
-    return reply;
+    const entry = command as TransactionCommand | null;
+    if (entry?.transaction === 'prepare')
+      return this.updateShard(entry.shard, (state) => prepare(state as LockingState, entry));
+    if (entry?.transaction === 'decide')
+      return this.updateShard(entry.shard, (state) => decide(state as LockingState, entry));
+    return super.apply(index, command);
   }
 }
 
+/**
+ * Creates the servers for Part D; Parts B and C use the servers in group.ts. Export your class from
+ * group.ts, and extend it here to handle these cases:
+ *
+ * - D1: lock a transaction's keys and reply with their values. A clerk later sends the decision to
+ *   commit or abort. Until then, what should the server reply to requests for a locked key?
+ * - D3: a request to lock keys may arrive long after its transaction was decided.
+ * - D4: a shard may migrate while some of its keys are locked.
+ */
 export const createTransactionGroup: CreateGroup = (env, group, _directory, createRaft) =>
   new LockingGroup(env, group, createRaft);
 
-// ---- The clerk ----
+/** How long to wait for one server's reply. */
+const TIMEOUT: Millis = 300;
+/** The pause before a retry. It is short, because the clerk may be holding locks. */
+const PAUSE: Millis = 20;
+/** How long a lock may block this clerk before it tries to abort the lock's transaction. */
+const PATIENCE: Millis = 150;
+/** The same, if that transaction's clerk has shown that it is alive. */
+const LONG_PATIENCE: Millis = 1000;
 
-type Decision = 'commit' | 'abort';
-/** The keys' values, `over` if the transaction has been decided, or undefined at the deadline. */
+/** The locked keys' values, `over` if the transaction has ended, or undefined at the deadline. */
 type Locked = readonly Value[] | 'over' | undefined;
 
 class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
-  /** The Lab 4 clerk that writes decisions to the directory. */
+  /** The Lab 4 clerk that writes this clerk's decisions to the directory. */
   readonly decisions: Clerk;
-  /** The Lab 4 clerk of the background task that clears other transactions' locks. */
-  readonly aborts: Clerk;
   readonly clerkId: string;
   sequenceNum = 0;
   /** The place of the server to try first in each group. */
   readonly places = new Map<GroupId, number>();
-  /** The last transaction of each clerk that this call has aborted. */
-  readonly aborted = new Map<string, TransactionId>();
+  /** The Lab 4 clerk of the background task that clears other transactions' locks. */
+  readonly aborts: Clerk;
   isClearing = false;
   /** The transaction whose lock last blocked this clerk, and since when. */
   blocked: { readonly by: TransactionId; readonly since: Millis } | undefined;
+  /** For each other clerk, the last transaction that we tried to abort. */
+  readonly lastAborted = new Map<string, TransactionId>();
 
   constructor(env: ClientEnv, directory: readonly NodeId[]) {
     super(env, directory);
@@ -167,43 +103,52 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
     options?: { readonly within?: Millis },
   ): Promise<TransactionOutcome> {
     const deadline = this.env.now() + (options?.within ?? DEADLINE);
-    const shards = [...new Set(operations.map(({ key }) => shardOf(key)))].toSorted(
-      (a, b) => a - b,
-    );
-    this.aborted.clear();
+    const used = new Set(operations.map(({ key }) => shardOf(key)));
+    const shards = [...used].toSorted((a, b) => a - b);
+    this.lastAborted.clear();
     while (true) {
       const id = `${this.clerkId}#${++this.sequenceNum}`;
       const answers = await this.lockAll(id, shards, operations, deadline);
-      if (!answers) return { status: 'unknown' };
+      if (answers === undefined) return { status: 'unknown' };
       if (answers === 'over') {
         await this.notifyAll(id, shards, false, deadline);
         continue;
       }
-      const commit = operations.every((op, i) => op.op === 'get' || op.expected === answers[i]);
+      const commit = operations.every(
+        (operation, i) => operation.op === 'get' || operation.expected === answers[i],
+      );
       const earlier = await this.record(this.decisions, id, commit ? 'commit' : 'abort', deadline);
       if (earlier === undefined) return { status: 'unknown' };
-      await this.notifyAll(id, shards, commit && earlier !== 'abort', deadline);
-      if (earlier !== 'abort') return { status: 'ok', answers };
+      if (earlier === 'abort') {
+        // Our locks may have been released, so the answers may be out of date.
+        await this.notifyAll(id, shards, false, deadline);
+        continue;
+      }
+      await this.notifyAll(id, shards, commit, deadline);
+      return { status: 'ok', answers };
     }
   }
 
-  /** Tries to store a decision. Returns what the directory held, or undefined at the deadline. */
+  /**
+   * Stores a decision unless the directory has one. Returns that earlier decision, null if there
+   * was none, or undefined if the deadline has passed.
+   */
   async record(
-    clerk: Clerk,
+    directory: Clerk,
     id: TransactionId,
-    decision: Decision,
+    decision: 'commit' | 'abort',
     deadline: Millis,
   ): Promise<Value | undefined> {
     const cas: Operation = { op: 'cas', key: decisionKey(id), expected: null, value: decision };
     while (this.env.now() < deadline) {
-      const outcome = await clerk.call(cas, { within: deadline - this.env.now() });
+      const outcome = await directory.call(cas, { within: deadline - this.env.now() });
       if (outcome.status === 'ok') return outcome.answer;
       await this.pause(deadline);
     }
     return undefined;
   }
 
-  /** Locks the shards in ascending order. */
+  /** Locks the keys one shard at a time. Returns their values in the order of `operations`. */
   async lockAll(
     id: TransactionId,
     shards: readonly Shard[],
@@ -214,8 +159,8 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
     for (const shard of shards) {
       const inShard = operations.filter(({ key }) => shardOf(key) === shard);
       const answers = await this.lock({ id, shard, operations: inShard }, deadline);
-      if (!answers || answers === 'over') return answers;
-      inShard.forEach(({ key }, i) => values.set(key, answers[i] ?? null));
+      if (answers === undefined || answers === 'over') return answers;
+      for (const [i, { key }] of inShard.entries()) values.set(key, answers[i] ?? null);
     }
     return operations.map(({ key }) => values.get(key) ?? null);
   }
@@ -231,6 +176,7 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
     return undefined;
   }
 
+  /** Lets a single call notice a lock too. */
   override async route(
     shard: Shard,
     place: number,
@@ -239,26 +185,33 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
     timeout: Millis,
   ): Promise<RoutedReply | undefined> {
     const reply = await super.route(shard, place, method, args, timeout);
-    if (reply && 'by' in reply) this.onBlocked(shard, reply.by as TransactionId);
+    if (reply && 'by' in reply && typeof reply.by === 'string') this.onBlocked(shard, reply.by);
     return reply;
   }
 
-  /** Finishes the transaction `id` in this shard once its lock has blocked us for too long. */
+  /** Starts clearing the lock of transaction `id` once it has blocked this clerk for too long. */
   onBlocked(shard: Shard, id: TransactionId): void {
     if (this.blocked?.by !== id) this.blocked = { by: id, since: this.env.now() };
-    const { clerkId } = parseId(id);
-    const last = this.aborted.get(clerkId);
-    const patience = last === undefined ? PATIENCE : LONG_PATIENCE;
-    if (this.isClearing) return;
-    if (id !== last && this.env.now() - this.blocked.since < patience) return;
-    this.aborted.set(clerkId, id);
+    if (this.isClearing || this.env.now() - this.blocked.since < this.patienceWith(id)) return;
+    this.lastAborted.set(parseId(id).clerkId, id);
     this.isClearing = true;
     this.env.spawn('clear a lock', async () => {
-      const deadline = this.env.now() + DEADLINE;
-      const earlier = await this.record(this.aborts, id, 'abort', deadline);
-      if (earlier !== undefined) await this.notifyAll(id, [shard], earlier === 'commit', deadline);
+      await this.clearLock(shard, id);
       this.isClearing = false;
     });
+  }
+
+  patienceWith(id: TransactionId): Millis {
+    const last = this.lastAborted.get(parseId(id).clerkId);
+    if (last === undefined) return PATIENCE;
+    return last === id ? 0 : LONG_PATIENCE;
+  }
+
+  /** Aborts a transaction unless it has committed, and tells one shard the result. */
+  async clearLock(shard: Shard, id: TransactionId): Promise<void> {
+    const deadline = this.env.now() + DEADLINE;
+    const earlier = await this.record(this.aborts, id, 'abort', deadline);
+    if (earlier !== undefined) await this.notifyAll(id, [shard], earlier === 'commit', deadline);
   }
 
   async notifyAll(
@@ -272,10 +225,10 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
   }
 
   /** Tries the owner's servers in turn until one applies the request or the deadline passes. */
-  async ask<M extends Method<ShardProtocol>>(
+  async ask<M extends keyof ShardProtocol>(
     shard: Shard,
     method: M,
-    args: Args<Protocol, M>,
+    args: Args<ShardProtocol, M>,
     deadline: Millis,
   ): Promise<OwnerReply<M> | undefined> {
     while (this.env.now() < deadline) {
@@ -295,5 +248,12 @@ class TwoPhaseClerk extends RoutedClerk implements TransactionClerk {
   }
 }
 
+/**
+ * Creates a clerk that extends the one in clerk.ts with `transact`:
+ *
+ * - D1: lock the keys one shard at a time, decide, and then send the decision to each shard.
+ * - D2: write the decision to the directory before you send it to any group.
+ * - D3: a client that holds a lock that you need may have crashed. Who decides its transaction?
+ */
 export const createTransactionClerk: CreateTransactionClerk = (env, directory) =>
   new TwoPhaseClerk(env, directory);
