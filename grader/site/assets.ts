@@ -8,7 +8,7 @@ import type { SearchSection } from './search-section.ts';
 const readFile = (file: string): string => fs.readFileSync(path.join(ROOT, file), 'utf8');
 
 /** Order matters: the small-screen and print styles come last so that they override the rest. */
-const STYLES = ['frame', 'text', 'pseudocode', 'front-page', 'search', 'screens'];
+const STYLES = ['frame', 'text', 'pseudocode', 'answers', 'front-page', 'search', 'screens'];
 
 /** Concatenates the stylesheets, starting with the color palette shared with the run diagram. */
 const readStyle = (): string =>

@@ -16,6 +16,7 @@ const FOLDERS = [
     `labs/${folder}`,
     `labs/${folder}/plays`,
     `solutions/${folder}`,
+    `solutions/${folder}/steps`,
   ]),
 ];
 

@@ -14,7 +14,10 @@ const FIRST_EXERCISE = /^labs\/lab1-rpc\/README\.md#(first-ten-minutes|a-worked-
  * leading dot, because web servers may hide dotfiles.
  */
 export const sourcePageName = (file: string): string =>
-  `${file.replace(/^\./, '').replaceAll('/', '-')}.html`;
+  `${file.replaceAll(/^\.|\/$/g, '').replaceAll('/', '-')}.html`;
+
+/** Matches the reference solutions, the worked answers, and the programs that the answers build. */
+const SOLUTION = /^(solutions|grader\/labs\/[^/]+\/alternates\/hints)(\/|$)/;
 
 const isPicture = (file: string): boolean => /\.(png|svg|webp)$/.test(file);
 
@@ -30,16 +33,22 @@ export class SiteLinks {
   readonly #pages: ReadonlyMap<string, string>;
 
   readonly #rules: ReadonlyMap<string, string>;
+  readonly #hasSolutions: boolean;
 
-  /** @param rules the URL of each rule's explanation, with keys such as `lab3 one-vote` */
+  /**
+   * @param rules the URL of each rule's explanation, with keys such as `lab3 one-vote`
+   * @param hasSolutions whether pages may quote the solutions and link to them
+   */
   constructor(
     pages: readonly SitePage[],
     rules: ReadonlyMap<string, string>,
     plays: PlayUrls = new Map(),
+    hasSolutions = true,
   ) {
     this.pages = pages;
     this.plays = plays;
     this.#rules = rules;
+    this.#hasSolutions = hasSolutions;
     const own = pages.flatMap(({ source, file }) =>
       source === undefined ? [] : [[source, file] as const],
     );
@@ -50,6 +59,7 @@ export class SiteLinks {
   of({ source = '', lab }: Pick<SitePage, 'source' | 'lab'>): PageLinks {
     return {
       resolve: (href) => this.#resolve(href, source),
+      isWithheld: (file) => this.#isWithheld(file, source),
       findRule: (word) => {
         const place = this.#rules.get(`${lab?.id} ${word}`);
         // Link to the rule only if its page exists. A handout may omit the lab that defines the
@@ -61,11 +71,17 @@ export class SiteLinks {
 
   /** Like `of`, but for text embedded in another page: `#anchor` links go to the original page. */
   elsewhere(page: SitePage): PageLinks {
-    const { resolve, findRule } = this.of(page);
+    const { resolve, ...rest } = this.of(page);
     return {
       resolve: (href) => (href.startsWith('#') ? page.file + href : resolve(href)),
-      findRule,
+      ...rest,
     };
+  }
+
+  /** A site without solutions also omits the other code that a debrief shows, such as mutants. */
+  #isWithheld(target: string, from: string): boolean {
+    if (this.#hasSolutions || this.#pages.has(target) || isPicture(target)) return false;
+    return SOLUTION.test(target) || SOLUTION.test(from);
   }
 
   /** Converts a link in the file `from` to a site URL. */
@@ -76,6 +92,7 @@ export class SiteLinks {
     const hasExample = this.pages.some(({ kind }) => kind === 'example');
     const isFirstExercise = from.startsWith('notes/') && FIRST_EXERCISE.test(target + anchor);
     if (hasExample && isFirstExercise) return EXAMPLE_PAGE;
+    if (this.#isWithheld(target, from)) return '';
     const page = this.#findPage(target);
     // The target is missing. A workspace omits some files on purpose, so drop the link. In a full
     // clone, keep the dead link, which `npm run check` reports.
@@ -88,9 +105,9 @@ export class SiteLinks {
     if (page !== undefined) return page;
     const known = isPicture(target) ? this.pictures : this.sources;
     const name = isPicture(target) ? pictureName(target) : sourcePageName(target);
-    if (!fs.statSync(path.join(ROOT, target), { throwIfNoEntry: false })?.isFile())
-      return undefined;
-    known.set(target, name);
+    const stats = fs.statSync(path.join(ROOT, target), { throwIfNoEntry: false });
+    if (!stats) return undefined;
+    known.set(stats.isDirectory() ? path.posix.join(target, '/') : target, name);
     return name;
   }
 }

@@ -90,6 +90,10 @@ function findAnchors(
 export const listHtmlAnchors = (token: Token): string[] =>
   [...findHtml(token).matchAll(/\b(?:id|name)="([^"]*)"/g)].map(([, id = '']) => id);
 
+/** Returns how many <details> elements a token opens, minus how many it closes. */
+export const measureFoldChange = ({ type, content }: Token): number =>
+  type === 'html_block' ? content.split('<details').length - content.split('</details>').length : 0;
+
 const isAnchorsOnly = ({ type, content }: Token): boolean =>
   type.startsWith('paragraph_') || /^(<a id="[^"]*"><\/a>\s*)+$/.test(content);
 

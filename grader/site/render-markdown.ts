@@ -6,8 +6,10 @@ import { highlightCode } from './highlight-code.ts';
 import { html, Html } from './html.ts';
 
 export type PageLinks = {
-  /** Converts a link to a site URL. Returns '' if the workspace omits the target file. */
+  /** Converts a link to a site URL. Returns '' if the workspace or the site omits the target. */
   resolve(href: string): string;
+  /** Whether the page must not quote this file, whose path is relative to the course. */
+  isWithheld(file: string): boolean;
   /** Returns the URL of a rule's explanation, if `word` is a rule ID. */
   findRule(word: string): string | undefined;
 };
@@ -46,10 +48,12 @@ function renderPseudocode(code: string): Html {
   return html`<pre class="pseudocode"><code>${lines}</code></pre>`;
 }
 
-function renderFence({ info = '', content = '' }: Partial<Token> = {}): Html {
+function renderFence(links: PageLinks, { info = '', content = '' }: Partial<Token> = {}): Html {
   const [, language = '', origin, value = ''] =
     /^(\w*)(?:\s+(run|file)="?([^"]*)"?)?/.exec(info) ?? [];
   if (origin === 'run') return renderRun(value, content);
+  if (origin === 'file' && links.isWithheld(value))
+    return renderExcerpt(value, html`<p><i>This site leaves out the code.</i></p>`);
   if (language === 'pseudocode') return renderPseudocode(content);
   const words = language === 'ts' ? highlightCode(content) : content;
   const kind = language === '' ? 'command' : 'code';
@@ -135,7 +139,7 @@ export function renderMarkdown(shown: Shown, links: PageLinks): Html {
     html_block: (tokens: readonly Token[], index: number) =>
       renderSummaries(rewriteLinks(tokens[index]?.content ?? '', links)),
     html_inline: renderLinks,
-    fence: (tokens: readonly Token[], index: number) => renderFence(tokens[index]).text,
+    fence: (tokens: readonly Token[], index: number) => renderFence(links, tokens[index]).text,
     // Render an empty <th> as <td>, so that screen readers don't announce a blank header.
     th_open: (tokens: readonly Token[], index: number) =>
       tokens[index + 1]?.content === ''

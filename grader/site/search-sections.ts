@@ -1,5 +1,5 @@
 /** Extracts the course's text for the search index. */
-import type { MarkdownPage, Token } from './markdown.ts';
+import { measureFoldChange, type MarkdownPage, type Token } from './markdown.ts';
 import { loadKit } from '../labs/run-scenario.ts';
 import type { Lab } from '../labs/index.ts';
 import type { SitePage } from './course.ts';
@@ -22,8 +22,7 @@ export function findSections({ tokens, headings }: MarkdownPage): Section[] {
     const heading = headings.get(token);
     if (heading)
       sections.push({ heading: heading.text, anchor: heading.anchor, text: '', words: [] });
-    if (token.type === 'html_block')
-      folds += token.content.split('<details').length - token.content.split('</details>').length;
+    folds += measureFoldChange(token);
     const isText = token.type === 'inline' && !HEADINGS.has(tokens[index - 1]?.type);
     if (isText && folds === 0) sections.at(-1)?.words.push(wordsOf(token));
   }

@@ -1,6 +1,10 @@
 /** Renders the pages that show a Markdown or source file from the repository. */
+import path from 'node:path';
+import { listWrittenNames } from '../engine/install/list-folder.mjs';
+import { ROOT } from '../engine/paths.ts';
 import { adaptForBrowser } from './adapt-for-browser.ts';
-import type { SitePage } from './course.ts';
+import { addAnswerOffers } from './answers/answer-offer.ts';
+import { readSource, type SitePage } from './course.ts';
 import { addBrowserInstructions } from './first-minutes.ts';
 import { addLevelLinks } from './game/game-page.ts';
 import { highlightCode } from './highlight-code.ts';
@@ -61,7 +65,7 @@ export function renderText(page: SitePage, links: SiteLinks, progress: Progress)
   const isLesson = kind === 'note' || kind === 'assignment';
   const whole =
     kind === 'assignment'
-      ? addBrowserInstructions(text.tokens, page, links)
+      ? addBrowserInstructions(addAnswerOffers(text.tokens, page), page, links)
       : addLevelLinks(text.tokens, page);
   const tokens = isLesson ? adaptForBrowser(whole, page, links) : whole;
   const render = (from: number, to?: number): Html =>
@@ -77,8 +81,7 @@ export function renderText(page: SitePage, links: SiteLinks, progress: Progress)
   return { ...shown, content: html`${title} ${renderBrowserLinks(page, links)} ${shown.content}` };
 }
 
-/** Renders a source file that another page links to. */
-export const renderProgram = (file: string, program: string): PageBody => ({
+const renderProgram = (file: string, program: string): PageBody => ({
   content: html`<h1><code>${file}</code></h1>
     <pre
       class="code"
@@ -86,3 +89,20 @@ export const renderProgram = (file: string, program: string): PageBody => ({
     ><code>${file.endsWith('.ts') ? highlightCode(program) : program}</code></pre>`,
   headings: [],
 });
+
+/** Lists a folder's files without linking them, which would add hundreds of pages. */
+function renderFolder(folder: string): PageBody {
+  const names = listWrittenNames(path.join(ROOT, folder)).toSorted();
+  return {
+    content: html`<h1><code>${folder}</code></h1>
+      <p>This folder of the course contains:</p>
+      <ul>
+        ${names.map((name) => html`<li><code>${name}</code></li>`)}
+      </ul>`,
+    headings: [],
+  };
+}
+
+/** Renders a source file that another page links to, or a folder if `source` ends with a slash. */
+export const renderSource = (source: string): PageBody =>
+  source.endsWith('/') ? renderFolder(source) : renderProgram(source, readSource(source));

@@ -1,4 +1,6 @@
 /** The script shared by the site's pages: search, copy buttons, navigation and progress. */
+import { watchAnswerFolds } from './answer-folds.ts';
+import { createCopyButton } from './copy-button.ts';
 import { showEditorProgress } from './editor-progress.ts';
 
 /** Loads the search script on demand, because it contains the full text of the course. */
@@ -37,17 +39,9 @@ function highlightCurrentSection(list: Element): void {
 
 function addCopyButton(command: HTMLElement): void {
   const frame = document.createElement('div');
-  const button = document.createElement('button');
   frame.className = 'copied';
-  button.type = 'button';
-  button.textContent = 'Copy';
-  button.addEventListener('click', async () => {
-    await navigator.clipboard.writeText(command.textContent.trim());
-    button.textContent = 'Copied';
-    setTimeout(() => (button.textContent = 'Copy'), 2000);
-  });
   command.replaceWith(frame);
-  frame.append(command, button);
+  frame.append(command, createCopyButton(command.textContent.trim()));
 }
 
 // The clipboard API needs a secure context. Multi-line blocks get no copy button, because they
@@ -76,6 +70,7 @@ addEventListener('focusin', ({ target }) => {
 });
 const places = document.querySelector('#places');
 if (places) highlightCurrentSection(places);
+watchAnswerFolds();
 showEditorProgress();
 // The Back button may restore a stale page from the back/forward cache.
 addEventListener('pageshow', showEditorProgress);

@@ -1,6 +1,7 @@
 /** Renders the static HTML for `labN-editor.html`. The scripts in `page/` make it interactive. */
 import { findDefaultSuite } from '../../../engine/install/handout.ts';
 import type { Lab, Step } from '../../../kit/manifest.ts';
+import { renderAnswerOffer } from '../../answers/answer-offer.ts';
 import type { SitePage } from '../../course.ts';
 import { FIRST_MINUTES } from '../../first-minutes.ts';
 import { linkGlossary } from '../../glossary-links.ts';
@@ -84,6 +85,15 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
     <div id="run" hidden><div id="stage"></div></div>
   </section>`;
 }
+
+/** Renders a template for each answer's closed fold, which the step cards copy. */
+const renderAnswerTemplates = (lab: Lab, assignment: SitePage | undefined): Html[] =>
+  (assignment?.answers ?? []).map(
+    (answer) =>
+      html`<template data-answer-for="${answer.steps.join(' ')}"
+        >${renderAnswerOffer(lab, answer)}</template
+      >`,
+  );
 
 const renderSplitter = (id: string, orientation: string, share: number, label: string): Html =>
   html`<div
@@ -203,7 +213,7 @@ export async function renderEditorPage(
             ${renderResults(lower)}
           </div>
         </main>
-        ${renderEditorHelp(lab, pages)}
+        ${renderEditorHelp(lab, pages)} ${renderAnswerTemplates(lab, assignment)}
       </body>
     </html>`.text;
 }

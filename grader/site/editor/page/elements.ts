@@ -1,7 +1,8 @@
 import { button, html } from '../../../viewer/page/dom.ts';
+import { loadScript } from '../../page/load-script.ts';
 import type { Action, Piece } from '../text/commands.ts';
 
-export { button, html };
+export { button, html, loadScript };
 
 export type Act = (action: Action) => void;
 
@@ -35,17 +36,4 @@ export function openDialog(title: string, ...content: readonly Node[]): HTMLDial
   document.body.append(dialog);
   dialog.showModal();
   return dialog;
-}
-
-/** Loads a script and returns its export. Uses a classic script, so it works on `file:` pages. */
-export function loadScript<T>(name: string): Promise<T> {
-  const script = html('script', { src: `assets/${name}.js` });
-  return new Promise<T>((resolve, reject) => {
-    const fail = (): void => reject(new Error(`The page could not load assets/${name}.js.`));
-    script.addEventListener('load', () =>
-      'exported' in script ? resolve(script.exported as T) : fail(),
-    );
-    script.addEventListener('error', fail);
-    document.head.append(script);
-  }).finally(() => script.remove());
 }

@@ -1,4 +1,5 @@
 import { HINT_TEXTS } from '../../../formats/text/hint-texts.ts';
+import { watchAnswerFolds } from '../../page/answer-folds.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
 import {
   describeSelection,
@@ -30,6 +31,12 @@ function replaceCommand(code: Element, place: EditorContext, act: Act): void {
   code.replaceWith(createPiece({ ...piece, text }, act));
 }
 
+/** Creates a closed fold for the step's worked answer, if the site has one. */
+function createAnswerOffer(step: string): Node[] {
+  const template = document.querySelector<HTMLTemplateElement>(`[data-answer-for~="${step}"]`);
+  return template ? [document.importNode(template.content, true)] : [];
+}
+
 /** The side pane, which shows the current step and its hints, the lab overview, and the rules. */
 export class Guide {
   step = '';
@@ -59,6 +66,7 @@ export class Guide {
       const ids = steps.map((step) => step.id);
       for (const [step, blocks] of takeStepSections(part, ids)) this.#sections.set(step, blocks);
     }
+    watchAnswerFolds();
     for (const tab of TABS) find(`show-${tab}`).addEventListener('click', () => this.showTab(tab));
     find('steps').addEventListener('change', ({ target }) =>
       this.showStep((target as HTMLInputElement).value),
@@ -100,6 +108,7 @@ export class Guide {
       html('div', { id: 'requirements' }, ...(this.#sections.get(step) ?? [])),
       this.#shownHints,
       this.#hint,
+      ...createAnswerOffer(step),
     );
     find('step').scrollTop = 0;
     this.onStep();
@@ -144,7 +153,9 @@ export class Guide {
     this.#hint.textContent = 'Next hint';
     if (isLast && document.activeElement === this.#hint) this.#shownHints.focus();
     this.#hint.hidden = isLast;
-    (next ?? find('task')).scrollIntoView({ block: next ? 'start' : 'end' });
+    // An open answer may follow the hints, so don't scroll to the end of the card.
+    const end = isLast ? this.#shownHints : this.#hint;
+    (next ?? end).scrollIntoView({ block: next ? 'start' : 'end' });
   }
 
   hasRule(rule: string): boolean {

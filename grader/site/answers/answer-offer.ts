@@ -1,0 +1,42 @@
+/** The folds that offer worked answers. They are empty until page/answer-folds.ts fills them. */
+import type { AnswerTopic } from '../../engine/answers/answers.ts';
+import type { Lab } from '../../kit/manifest.ts';
+import type { SitePage } from '../course.ts';
+import { createRawHtml } from '../edit-tokens.ts';
+import { html, type Html } from '../html.ts';
+import { measureFoldChange, type Token } from '../markdown.ts';
+
+/** Returns the name that `npm run solution` takes, such as `lab3b2`. */
+export const nameAnswer = (lab: Lab, { id }: AnswerTopic): string => lab.id + id.toLowerCase();
+
+export const describeTopic = ({ id, part }: AnswerTopic): string =>
+  id === part.id ? `part ${id}` : `step ${id}`;
+
+/** Renders a fold whose contents are in `assets/answers/NAME.js`. */
+export const renderAnswerFold = (name: string, summary: Html): Html =>
+  html`<details data-answer="${name}">
+    <summary>${summary}</summary>
+    <div>
+      <noscript><p>Showing the answer here needs JavaScript.</p></noscript>
+    </div>
+  </details>`;
+
+export function renderAnswerOffer(lab: Lab, topic: AnswerTopic): Html {
+  const name = nameAnswer(lab, topic);
+  return html`<div class="worked-answer">
+    <p>Stuck after the hints? Open the answer, or run <code>npm run solution ${name}</code>.</p>
+    ${renderAnswerFold(name, html`Show the answer to ${describeTopic(topic)}`)}
+  </div>`;
+}
+
+/** Offers each step's answer after the fold that holds its hints. */
+export function addAnswerOffers(tokens: readonly Token[], { lab, answers }: SitePage): Token[] {
+  let depth = 0;
+  let step = '';
+  return tokens.flatMap((token) => {
+    if (depth === 0) step = /<details><summary><b>(\w+)<\/b>/.exec(token.content)?.[1] ?? '';
+    depth += measureFoldChange(token);
+    const answer = depth === 0 && answers?.find(({ steps }) => steps.includes(step));
+    return lab && answer ? [token, createRawHtml(token, renderAnswerOffer(lab, answer))] : token;
+  });
+}

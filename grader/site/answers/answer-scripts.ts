@@ -1,0 +1,91 @@
+/**
+ * Builds the files in `assets/answers/`: one for each answer, and one for each version of a file.
+ * They are scripts, because a page opened from `file:` can't fetch anything else.
+ */
+import { listDiffBlocks } from '../../engine/answers/answer-page.ts';
+import { buildPrograms, type Answer } from '../../engine/answers/answers.ts';
+import type { SitePage } from '../course.ts';
+import { copyToken } from '../edit-tokens.ts';
+import { highlightLines } from '../highlight-code.ts';
+import { html, type Html } from '../html.ts';
+import { parsePage } from '../markdown.ts';
+import { renderMarkdown, type PageLinks } from '../render-markdown.ts';
+import { describeTopic, nameAnswer, renderAnswerFold } from './answer-offer.ts';
+import { renderHunk, renderWholeFile } from './render-listing.ts';
+
+export const ANSWERS_FOLDER = 'assets/answers';
+
+/** The highlighted lines of each file, with the name of the script that shows them. */
+type Versions = ReadonlyMap<string, { readonly lines: readonly Html[]; readonly script?: string }>;
+
+const NO_LINKS: PageLinks = {
+  resolve: () => '',
+  isWithheld: () => false,
+  findRule: () => undefined,
+};
+
+/** Omits the title, which the fold replaces, and anchors, which would repeat within a page. */
+function renderProse(markdown: string): Html {
+  const tokens = parsePage(markdown.replace(/^# .*/, '')).tokens.map((token) =>
+    token.tag === 'h2' ? copyToken(token, { tag: 'h3' }) : token,
+  );
+  return renderMarkdown({ tokens, headings: new Map() }, NO_LINKS);
+}
+
+function renderPieces({ page }: Answer, before: Versions, after: Versions): Html[] {
+  return page.flatMap((piece) => {
+    if (typeof piece === 'string') return renderProse(piece);
+    const { file } = piece;
+    const change = {
+      file,
+      before: before.get(file)?.lines ?? [],
+      after: after.get(file)?.lines ?? [],
+      hunks: listDiffBlocks(page).flatMap((block) => (block.file === file ? block.hunks : [])),
+    };
+    return piece.hunks.map((hunk) => renderHunk(hunk, change));
+  });
+}
+
+/** Offers the files that differ from the skeleton. A part that stands alone shows only its own. */
+function renderFileFolds(answer: Answer, before: Versions, after: Versions): Html {
+  const { independent } = answer.part;
+  const folds = [...after].flatMap(([file, { script }]) =>
+    script === undefined || (independent && script === before.get(file)?.script)
+      ? []
+      : renderAnswerFold(script, html`Show all of <code>${file}</code>`),
+  );
+  const reason = html`<p>
+    If your code already does all this, the bug may be in an earlier step. These are the files that
+    the answers have changed so far.
+  </p>`;
+  return html`<h3>The whole files after ${describeTopic(answer)}</h3>
+    ${independent ? undefined : reason} ${folds}`;
+}
+
+/** Returns the scripts for the answers that a page offers, keyed by path within the site. */
+export function createAnswerScripts({ lab, answers = [] }: SitePage): Map<string, string> {
+  const scripts = new Map<string, string>();
+  if (!lab || answers.length === 0) return scripts;
+  const addScript = (name: string, { text }: Html): void => {
+    const script = `document.currentScript.exported = ${JSON.stringify(text)};`;
+    scripts.set(`${ANSWERS_FOLDER}/${name}.js`, script);
+  };
+  const programs = buildPrograms(lab, [...answers]);
+  let before: Versions = new Map(
+    [...(programs[0] ?? [])].map(([file, text]) => [file, { lines: highlightLines(text) }]),
+  );
+  for (const [index, answer] of answers.entries()) {
+    const name = nameAnswer(lab, answer);
+    const after = new Map(before);
+    for (const [file, text] of programs[index + 1] ?? []) {
+      if (text === programs[index]?.get(file)) continue;
+      const version = { lines: highlightLines(text), script: `${name}-${file}` };
+      after.set(file, version);
+      addScript(version.script, renderWholeFile(file, version.lines));
+    }
+    const pieces = renderPieces(answer, before, after);
+    addScript(name, html`${pieces} ${renderFileFolds(answer, before, after)}`);
+    before = after;
+  }
+  return scripts;
+}
