@@ -1,3 +1,6 @@
+/** This folder is generated from solutions/lab3-raft/steps/. */
+export * from '../../../../../labs/lab3-raft/types.ts'; // First, so that it's loaded before any of your files.
+
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { createRaft } from './raft.ts';
 

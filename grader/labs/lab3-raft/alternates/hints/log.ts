@@ -3,6 +3,7 @@
  * to positions in `entries` in this file, so that little else has to change when part D discards a
  * prefix of the log.
  */
+import assert from 'node:assert';
 import type { Entry, Index, LogCell, Term } from '../../../../../labs/lab3-raft/types.ts';
 
 export type Log = LogCell;
@@ -15,6 +16,7 @@ export const lastIndex = (log: Log): Index => log.lastIncludedIndex + log.entrie
 /** Given. The term of the last entry, or of the snapshot if no entry follows it. */
 export const lastTerm = (log: Log): Term => log.entries.at(-1)?.term ?? log.lastIncludedTerm;
 
+/** Where the entry at `index` is in `log.entries`. */
 const position = (log: Log, index: Index): number => index - log.lastIncludedIndex - 1;
 
 /** B1. The entry at `index`, or undefined if the log doesn't contain it. */
@@ -39,14 +41,14 @@ export function cutFrom(log: Log, index: Index): Log {
 
 /** B2. Returns up to `most` entries, starting at `index`. */
 export function entriesFrom(log: Log, index: Index, most: number): readonly Entry[] {
-  return log.entries.slice(position(log, index), position(log, index) + most);
+  const start = position(log, index);
+  return log.entries.slice(start, start + most);
 }
 
 /** D1. Returns a new log with only the entries after `index`, which must be in the log. */
 export function compact(log: Log, index: Index): Log {
-  return {
-    lastIncludedIndex: index,
-    lastIncludedTerm: termAt(log, index) as number,
-    entries: log.entries.slice(position(log, index) + 1),
-  };
+  const lastIncludedTerm = termAt(log, index);
+  assert(lastIncludedTerm !== undefined, 'the index is outside the log');
+  const entries = log.entries.slice(position(log, index + 1));
+  return { lastIncludedIndex: index, lastIncludedTerm, entries };
 }

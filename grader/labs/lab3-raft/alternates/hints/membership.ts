@@ -3,9 +3,10 @@ import type { NodeId } from '#harness';
 import { entryAt, type Log } from './log.ts';
 import type { Command, Configuration, Index } from '../../../../../labs/lab3-raft/types.ts';
 
+/** A configuration, with the index of the entry or the snapshot that holds it. */
 export type IndexedConfiguration = Configuration & { index: Index };
 
-function isConfiguration(command: Command): command is Configuration {
+function isConfiguration(command: Command | undefined): command is Configuration {
   return typeof command === 'object' && command !== null && 'servers' in command;
 }
 
@@ -16,12 +17,13 @@ export function newestConfiguration(
   upTo: Index,
 ): IndexedConfiguration {
   for (let index = upTo; index > log.lastIncludedIndex; index -= 1) {
-    const command = entryAt(log, index)?.command ?? null;
+    const command = entryAt(log, index)?.command;
     if (isConfiguration(command)) return { servers: command.servers, index };
   }
   return { servers: base, index: log.lastIncludedIndex };
 }
 
+/** Whether a change adds or removes exactly one server. */
 export function differsByOne(before: readonly NodeId[], after: readonly NodeId[]): boolean {
   const added = after.filter((server) => !before.includes(server));
   const removed = before.filter((server) => !after.includes(server));

@@ -1,4 +1,5 @@
-/** A Raft that does what the assignment and its deepest hints say, and nothing more. */
+/** A Raft server: its state, timers, RPC handlers and outgoing calls. */
+import assert from 'node:assert';
 import { deferred, type Millis, type NodeId } from '#harness';
 import {
   append,
@@ -51,8 +52,16 @@ import type {
 import { isMajority, isUpToDate, mayGrantVote, type LogEnd } from './votes.ts';
 
 type Role = 'follower' | 'candidate' | 'leader';
-type Progress = { nextIndex: Index; matchIndex: Index };
 
+/** What a leader knows about one follower. */
+type Progress = {
+  /** A guess at the first entry that the follower needs. */
+  nextIndex: Index;
+  /** The follower has confirmed that its log matches ours up to this index. */
+  matchIndex: Index;
+};
+
+/** Long enough for a slow round trip, which can take 100 ms. */
 const CALL_OPTIONS = { timeout: 300 };
 
 class RaftServer implements Raft {
@@ -67,10 +76,13 @@ class RaftServer implements Raft {
   // ---- Volatile state on all servers (B3) ----
   commitIndex: Index = 0;
   lastApplied: Index = 0;
+  // ---- The role and the election timer ----
   role: Role = 'follower';
   electionDeadline: Millis = 0;
-  progress = new Map<NodeId, Progress>();
   heardLeaderAt: Millis = -Infinity;
+  // ---- Volatile state on leaders ----
+  progress = new Map<NodeId, Progress>();
+  /** The leadership transfer in progress, if any. */
   transfer: { to: NodeId } | undefined;
 
   constructor(
@@ -107,16 +119,18 @@ class RaftServer implements Raft {
 
   // ---- RPC handlers. A handler without `await` is atomic ----
 
+  /** A1: adopt a newer term, then reply. A2: step down. A4: save before replying. */
   onRequestVote(args: RequestVoteArgs): RequestVoteReply {
     this.observeTerm(args.term);
     const voteGranted = mayGrantVote(this, args) && isUpToDate(args, this.logEnd());
     if (voteGranted) {
-      this.saveBallot(this.currentTerm, args.candidateId);
+      this.setBallot(this.currentTerm, args.candidateId);
       this.resetElectionTimer();
     }
     return { term: this.currentTerm, voteGranted };
   }
 
+  /** A2: handle heartbeats. A3: check the term. B1: append entries. B3: commit. */
   onAppendEntries(args: AppendEntriesArgs): AppendEntriesReply {
     this.observeTerm(args.term);
     if (args.term < this.currentTerm) return { term: this.currentTerm, success: false };
@@ -132,6 +146,7 @@ class RaftServer implements Raft {
     return { term: this.currentTerm, success: true };
   }
 
+  /** D2. */
   onInstallSnapshot(args: InstallSnapshotArgs): InstallSnapshotReply {
     const { term, leaderId, ...snapshot } = args;
     this.observeTerm(term);
@@ -146,75 +161,61 @@ class RaftServer implements Raft {
 
   // ---- Methods that the service calls ----
 
+  /** B2. */
   propose(command: Command): Proposed | undefined {
     if (this.role !== 'leader' || this.transfer !== undefined) return undefined;
     this.saveLog(append(this.log, [{ term: this.currentTerm, command }]));
-    this.updateFollowers();
     return { index: lastIndex(this.log), term: this.currentTerm };
   }
 
+  /** A2. */
   status(): { term: Term; isLeader: boolean } {
     return { term: this.currentTerm, isLeader: this.role === 'leader' };
   }
 
+  /** D1. */
   snapshot(index: Index, data: Snapshot['data']): void {
     if (index <= this.log.lastIncludedIndex) return;
     const log = compact(this.log, index);
     const { lastIncludedIndex, lastIncludedTerm } = log;
-    const members = this.options.membership ? { servers: this.configuration(index).servers } : {};
-    this.saveSnapshot({ lastIncludedIndex, lastIncludedTerm, data, ...members }, log);
+    const snapshot: Snapshot = { lastIncludedIndex, lastIncludedTerm, data };
+    if (this.options.membership) snapshot.servers = this.configuration(index).servers;
+    this.saveSnapshot(snapshot, log);
   }
 
-  logEnd(): LogEnd {
-    return { lastLogIndex: lastIndex(this.log), lastLogTerm: lastTerm(this.log) };
-  }
+  // ---- Terms and votes ----
 
-  peers(): NodeId[] {
-    return this.configuration().servers.filter((server) => server !== this.env.id);
-  }
-
-  // ---- Persistence ----
-
-  saveBallot(currentTerm: Term, votedFor: NodeId | null): void {
-    if (currentTerm === this.currentTerm && votedFor === this.votedFor) return;
-    this.currentTerm = currentTerm;
-    this.votedFor = votedFor;
-    this.env.disk.save({ currentTerm, votedFor });
-  }
-
-  saveLog(log: Log): void {
-    if (log === this.log) return;
-    this.env.disk.save({ log });
-    this.log = this.env.disk.load('log') as Log;
-  }
-
-  saveSnapshot(snapshot: Snapshot, log: Log): void {
-    this.env.disk.save({ snapshot, log });
-    this.log = this.env.disk.load('log') as Log;
-  }
-
-  // ---- Terms ----
-
+  /** Adopts `term` if it is newer than ours. */
   observeTerm(term: Term): void {
     if (term <= this.currentTerm) return;
-    this.saveBallot(term, null);
+    this.setBallot(term, null);
     this.stepDown();
   }
 
   stepDown(): void {
+    // A leader's deadline could be about to expire.
     if (this.role === 'leader') this.resetElectionTimer();
     this.role = 'follower';
     this.transfer = undefined;
   }
 
+  /** Called for each request from the leader of the current term. */
   followLeader(): void {
     this.heardLeaderAt = this.env.now();
     this.role = 'follower';
     this.resetElectionTimer();
   }
 
-  isStill(role: Role, term: Term): boolean {
-    return this.role === role && this.currentTerm === term;
+  /** Every change to the term or the vote goes through this method. */
+  setBallot(currentTerm: Term, votedFor: NodeId | null): void {
+    if (currentTerm === this.currentTerm && votedFor === this.votedFor) return;
+    this.currentTerm = currentTerm;
+    this.votedFor = votedFor;
+    this.env.disk.save({ currentTerm, votedFor });
+  }
+
+  logEnd(): LogEnd {
+    return { lastLogIndex: lastIndex(this.log), lastLogTerm: lastTerm(this.log) };
   }
 
   // ---- Elections ----
@@ -225,12 +226,12 @@ class RaftServer implements Raft {
   }
 
   async runElectionTimer(): Promise<void> {
-    for (;;) {
+    while (true) {
       const deadline = this.electionDeadline;
       await this.env.sleep(deadline - this.env.now());
       if (this.electionDeadline !== deadline) continue;
       this.resetElectionTimer();
-      if (this.role === 'leader') continue;
+      if (this.role === 'leader' || this.isOutsider()) continue;
       if (this.options.preVote) this.startPreVote();
       else this.startElection();
     }
@@ -238,13 +239,17 @@ class RaftServer implements Raft {
 
   startElection(): void {
     this.role = 'candidate';
-    this.saveBallot(this.currentTerm + 1, this.env.id);
+    this.setBallot(this.currentTerm + 1, this.env.id);
     this.resetElectionTimer();
-    const voters = new Set<NodeId>([this.env.id]);
+    const voters = new Set([this.env.id]);
     const args = { term: this.currentTerm, candidateId: this.env.id, ...this.logEnd() };
     for (const peer of this.peers()) {
       this.env.spawn('request vote', () => this.requestVote(peer, args, voters));
     }
+  }
+
+  peers(): NodeId[] {
+    return this.configuration().servers.filter((server) => server !== this.env.id);
   }
 
   async requestVote(peer: NodeId, args: RequestVoteArgs, voters: Set<NodeId>): Promise<void> {
@@ -256,14 +261,25 @@ class RaftServer implements Raft {
     if (this.isQuorum(voters)) this.becomeLeader();
   }
 
+  /** Whether work that began in this role and term is still wanted after an `await`. */
+  isStill(role: Role, term: Term): boolean {
+    return this.role === role && this.currentTerm === term;
+  }
+
+  isQuorum(supporters: ReadonlySet<NodeId>): boolean {
+    const { servers } = this.configuration();
+    const count = servers.filter((server) => supporters.has(server)).length;
+    return isMajority(count, servers.length);
+  }
+
+  // ---- The leader ----
+
   becomeLeader(): void {
     this.role = 'leader';
-    this.progress = new Map();
+    this.progress.clear();
     this.updateFollowers();
     this.env.spawn('heartbeats', () => this.runHeartbeats(this.currentTerm));
   }
-
-  // ---- Replication ----
 
   async runHeartbeats(term: Term): Promise<void> {
     while (this.isStill('leader', term)) {
@@ -274,86 +290,119 @@ class RaftServer implements Raft {
     }
   }
 
+  /** Sends a follower what it is missing, or a heartbeat, and handles the reply. */
   async replicate(peer: NodeId, progress: Progress): Promise<void> {
     if (progress.nextIndex <= this.log.lastIncludedIndex) return this.sendSnapshot(peer, progress);
-    const prevLogIndex = progress.nextIndex - 1;
-    const args: AppendEntriesArgs = {
-      term: this.currentTerm,
-      leaderId: this.env.id,
-      prevLogIndex,
-      prevLogTerm: termAt(this.log, prevLogIndex) as number,
-      entries: entriesFrom(this.log, progress.nextIndex, MAX_ENTRIES),
-      leaderCommit: this.commitIndex,
-    };
+    const args = this.appendEntriesArgs(progress.nextIndex);
     const reply = await this.env.rpc.call(peer, 'AppendEntries', args, CALL_OPTIONS);
     if (reply === undefined) return;
     this.observeTerm(reply.term);
     if (!this.isStill('leader', args.term)) return;
     if (reply.success) {
-      this.recordMatch(peer, progress, prevLogIndex + args.entries.length);
+      this.recordMatch(progress, args.prevLogIndex + args.entries.length);
+      await this.handOverIfReady(peer, progress);
       return;
     }
-    const before = progress.nextIndex;
-    const hinted = Math.min(indexFromHint(this.log, reply), prevLogIndex, before);
-    progress.nextIndex = Math.max(hinted, progress.matchIndex + 1);
-    if (progress.nextIndex < before) await this.replicate(peer, progress);
+    const guess = indexFromHint(this.log, args.prevLogIndex, reply);
+    const nextIndex = Math.max(guess, progress.matchIndex + 1);
+    // A late rejection may tell us nothing new.
+    if (nextIndex >= progress.nextIndex) return;
+    progress.nextIndex = nextIndex;
+    await this.replicate(peer, progress);
   }
 
-  async sendSnapshot(peer: NodeId, progress: Progress): Promise<void> {
-    const snapshot = this.env.disk.load('snapshot') as Snapshot;
-    const args = { term: this.currentTerm, leaderId: this.env.id, ...snapshot };
-    const reply = await this.env.rpc.call(peer, 'InstallSnapshot', args, CALL_OPTIONS);
-    if (reply === undefined) return;
-    this.observeTerm(reply.term);
-    if (!this.isStill('leader', args.term)) return;
-    this.recordMatch(peer, progress, snapshot.lastIncludedIndex);
+  appendEntriesArgs(nextIndex: Index): AppendEntriesArgs {
+    const prevLogIndex = nextIndex - 1;
+    const prevLogTerm = termAt(this.log, prevLogIndex);
+    assert(prevLogTerm !== undefined, 'nextIndex is outside the log');
+    return {
+      term: this.currentTerm,
+      leaderId: this.env.id,
+      prevLogIndex,
+      prevLogTerm,
+      entries: entriesFrom(this.log, nextIndex, MAX_ENTRIES),
+      leaderCommit: this.commitIndex,
+    };
   }
 
-  recordMatch(peer: NodeId, progress: Progress, index: Index): void {
+  /** Records that a follower's log matches ours up to `index`. Replies can arrive in any order. */
+  recordMatch(progress: Progress, index: Index): void {
     progress.matchIndex = Math.max(progress.matchIndex, index);
     progress.nextIndex = Math.max(progress.nextIndex, index + 1);
     this.advanceCommit();
-    if (this.transfer?.to === peer && progress.matchIndex === lastIndex(this.log)) {
-      this.env.spawn('timeout now', () => this.sendTimeoutNow(peer));
-    }
   }
 
   advanceCommit(): void {
-    const matchIndexes = this.configuration().servers.map((server) =>
-      server === this.env.id ? lastIndex(this.log) : (this.progress.get(server)?.matchIndex ?? 0),
-    );
+    const matchIndexes = this.configuration().servers.map((server) => this.matchIndexOf(server));
     const index = majorityIndex(matchIndexes);
     if (index <= this.commitIndex || !mayCommit(this.log, index, this.currentTerm)) return;
     this.commitIndex = index;
     this.applyCommitted();
-    const newest = this.configuration();
-    if (newest.index <= index && !newest.servers.includes(this.env.id)) this.stepDown();
+    if (this.isOutsider()) this.stepDown();
+  }
+
+  matchIndexOf(server: NodeId): Index {
+    if (server === this.env.id) return lastIndex(this.log);
+    return this.progress.get(server)?.matchIndex ?? 0;
+  }
+
+  // ---- The log ----
+
+  /** Replaces the log, on disk and in memory. */
+  saveLog(log: Log): void {
+    if (log === this.log) return;
+    this.env.disk.save({ log });
+    // Building on the disk's own copy keeps the next save cheap.
+    this.log = this.env.disk.load('log') ?? emptyLog;
   }
 
   applyCommitted(): void {
     while (this.lastApplied < this.commitIndex) {
       this.lastApplied += 1;
-      this.machine.apply(this.lastApplied, entryAt(this.log, this.lastApplied)?.command ?? null);
+      const entry = entryAt(this.log, this.lastApplied);
+      assert(entry !== undefined, 'a committed entry is missing from the log');
+      this.machine.apply(this.lastApplied, entry.command);
     }
   }
 
-  restore(snapshot: Snapshot): void {
-    this.machine.restore(snapshot);
-    this.commitIndex = snapshot.lastIncludedIndex;
-    this.lastApplied = snapshot.lastIncludedIndex;
+  // ---- Snapshots ----
+
+  /** Saves a snapshot and the log that follows it atomically. */
+  saveSnapshot(snapshot: Snapshot, log: Log): void {
+    this.env.disk.save({ snapshot, log });
+    this.log = this.env.disk.load('log') ?? emptyLog;
   }
 
-  // ---- Pre-vote ----
+  restore(snapshot: Snapshot): void {
+    this.commitIndex = snapshot.lastIncludedIndex;
+    this.lastApplied = snapshot.lastIncludedIndex;
+    this.machine.restore(snapshot);
+  }
 
+  async sendSnapshot(peer: NodeId, progress: Progress): Promise<void> {
+    const snapshot = this.env.disk.load('snapshot');
+    assert(snapshot !== undefined, 'the log was compacted without a snapshot');
+    const args = { term: this.currentTerm, leaderId: this.env.id, ...snapshot };
+    const reply = await this.env.rpc.call(peer, 'InstallSnapshot', args, CALL_OPTIONS);
+    if (reply === undefined) return;
+    this.observeTerm(reply.term);
+    if (!this.isStill('leader', args.term)) return;
+    this.recordMatch(progress, snapshot.lastIncludedIndex);
+    await this.handOverIfReady(peer, progress);
+  }
+
+  // ---- Pre-vote (dissertation §9.6) ----
+
+  /** Says whether the sender should start an election. Changes nothing on this server. */
   onPreVote(args: RequestVoteArgs): RequestVoteReply {
-    const isLed =
-      this.role === 'leader' || this.env.now() - this.heardLeaderAt < ELECTION_TIMEOUT_MIN;
-    const voteGranted = !isLed && args.term > this.currentTerm && isUpToDate(args, this.logEnd());
-    return { term: this.currentTerm, voteGranted };
+    const silence = this.env.now() - this.heardLeaderAt;
+    const hasLeader = this.role === 'leader' || silence < ELECTION_TIMEOUT_MIN;
+    const isEligible = args.term > this.currentTerm && isUpToDate(args, this.logEnd());
+    return { term: this.currentTerm, voteGranted: isEligible && !hasLeader };
   }
 
   startPreVote(): void {
-    const voters = new Set<NodeId>([this.env.id]);
+    const voters = new Set([this.env.id]);
     const args = { term: this.currentTerm + 1, candidateId: this.env.id, ...this.logEnd() };
     for (const peer of this.peers()) {
       this.env.spawn('request pre-vote', () => this.requestPreVote(peer, args, voters));
@@ -371,7 +420,7 @@ class RaftServer implements Raft {
     if (this.isQuorum(voters)) this.startElection();
   }
 
-  // ---- Leadership transfer ----
+  // ---- Leadership transfer (dissertation §3.10) ----
 
   transferLeadership(to: NodeId): void {
     if (this.role !== 'leader' || !this.peers().includes(to)) return;
@@ -383,7 +432,9 @@ class RaftServer implements Raft {
     });
   }
 
-  async sendTimeoutNow(peer: NodeId): Promise<void> {
+  /** Tells `peer` to start an election if it is the successor and has the whole log. */
+  async handOverIfReady(peer: NodeId, progress: Progress): Promise<void> {
+    if (this.transfer?.to !== peer || progress.matchIndex < lastIndex(this.log)) return;
     const args = { term: this.currentTerm, leaderId: this.env.id };
     const reply = await this.env.rpc.call(peer, 'TimeoutNow', args, CALL_OPTIONS);
     if (reply !== undefined) this.observeTerm(reply.term);
@@ -395,12 +446,12 @@ class RaftServer implements Raft {
     return { term: this.currentTerm };
   }
 
-  // ---- Reads ----
+  // ---- Reads (dissertation §6.4) ----
 
   async readIndex(): Promise<Index | undefined> {
     if (this.role !== 'leader' || !this.hasCommittedInTerm()) return undefined;
     const index = this.commitIndex;
-    const confirmed = new Set<NodeId>([this.env.id]);
+    const confirmed = new Set([this.env.id]);
     const { promise, resolve } = deferred<Index | undefined>();
     for (const peer of this.peers()) {
       this.env.spawn('confirm read', async () => {
@@ -420,46 +471,49 @@ class RaftServer implements Raft {
     return termAt(this.log, this.commitIndex) === this.currentTerm;
   }
 
+  /** Sends a new heartbeat, and returns whether `peer` still accepts this server as its leader. */
   async confirmLeadership(peer: NodeId): Promise<boolean> {
-    const args: AppendEntriesArgs = {
-      term: this.currentTerm,
-      leaderId: this.env.id,
-      prevLogIndex: lastIndex(this.log),
-      prevLogTerm: lastTerm(this.log),
-      entries: [],
-      leaderCommit: this.commitIndex,
-    };
+    const args = this.appendEntriesArgs(lastIndex(this.log) + 1);
     const reply = await this.env.rpc.call(peer, 'AppendEntries', args, CALL_OPTIONS);
     if (reply === undefined) return false;
     this.observeTerm(reply.term);
     return this.isStill('leader', args.term);
   }
 
-  // ---- Membership ----
+  // ---- Membership (dissertation §4.1 and §4.2) ----
+
+  /** The configuration as of `index`, whether or not it is committed. */
+  configuration(index: Index = lastIndex(this.log)): IndexedConfiguration {
+    if (!this.options.membership) return { servers: this.servers, index: 0 };
+    const base = this.env.disk.load('snapshot')?.servers ?? this.servers;
+    return newestConfiguration(this.log, base, index);
+  }
 
   changeServers(servers: readonly NodeId[]): Proposed | undefined {
     if (this.role !== 'leader' || !this.hasCommittedInTerm()) return undefined;
     const newest = this.configuration();
     if (newest.index > this.commitIndex || !differsByOne(newest.servers, servers)) return undefined;
-    return this.propose({ servers });
+    const proposed = this.propose({ servers });
+    this.updateFollowers();
+    return proposed;
   }
 
-  configuration(upTo: Index = lastIndex(this.log)): IndexedConfiguration {
-    if (!this.options.membership) return { servers: this.servers, index: 0 };
-    const base = this.env.disk.load('snapshot')?.servers ?? this.servers;
-    return newestConfiguration(this.log, base, upTo);
-  }
-
-  isQuorum(supporters: ReadonlySet<NodeId>): boolean {
-    const { servers } = this.configuration();
-    return isMajority(servers.filter((server) => supporters.has(server)).length, servers.length);
-  }
-
+  /** Stops replicating to removed servers, and starts replicating to new ones. */
   updateFollowers(): void {
-    const fresh: Progress = { nextIndex: lastIndex(this.log) + 1, matchIndex: 0 };
-    this.progress = new Map(
-      this.peers().map((peer) => [peer, this.progress.get(peer) ?? { ...fresh }]),
-    );
+    const peers = this.peers();
+    for (const peer of this.progress.keys()) {
+      if (!peers.includes(peer)) this.progress.delete(peer);
+    }
+    for (const peer of peers) {
+      if (this.progress.has(peer)) continue;
+      this.progress.set(peer, { nextIndex: lastIndex(this.log) + 1, matchIndex: 0 });
+    }
+  }
+
+  /** Whether the newest configuration is committed and doesn't include this server. */
+  isOutsider(): boolean {
+    const { servers, index } = this.configuration();
+    return index <= this.commitIndex && !servers.includes(this.env.id);
   }
 }
 

@@ -1,5 +1,5 @@
 /** Part B. Pure functions for how a follower handles entries and a leader handles replies. */
-import { append, cutFrom, lastIndex, termAt, type Log } from './log.ts';
+import { append, cutFrom, entryAt, lastIndex, termAt, type Log } from './log.ts';
 import type {
   AppendEntriesArgs,
   AppendEntriesReply,
@@ -15,6 +15,7 @@ export function matches(
   log: Log,
   previous: Pick<AppendEntriesArgs, 'prevLogIndex' | 'prevLogTerm'>,
 ): boolean {
+  // Compacted entries are committed, so the leader has the same ones.
   if (previous.prevLogIndex < log.lastIncludedIndex) return true;
   return termAt(log, previous.prevLogIndex) === previous.prevLogTerm;
 }
@@ -43,8 +44,8 @@ export function followerCommit(commitIndex: Index, leaderCommit: Index, lastNew:
 
 /** B3. The highest index stored on a majority, given one match index per server. */
 export function majorityIndex(matchIndexes: readonly Index[]): Index {
-  const sorted = matchIndexes.toSorted((a, b) => a - b);
-  return sorted[Math.floor((sorted.length - 1) / 2)] as number;
+  const descending = matchIndexes.toSorted((a, b) => b - a);
+  return descending[Math.floor(descending.length / 2)] ?? 0;
 }
 
 /** B3. Whether counting replicas is enough to commit this entry (§5.4.2, Figure 8). */
@@ -54,26 +55,23 @@ export function mayCommit(log: Log, index: Index, currentTerm: Term): boolean {
 
 // ---- Fast backtracking ----
 
-export type ConflictHint = Pick<AppendEntriesReply, 'conflictTerm' | 'conflictIndex'>;
+type ConflictHint = Pick<AppendEntriesReply, 'conflictTerm' | 'conflictIndex'>;
 
+/** B4. What a follower says about its log when the consistency check fails (end of §5.3). */
 export function conflictHint(log: Log, prevLogIndex: Index): ConflictHint {
   const conflictTerm = termAt(log, prevLogIndex);
   if (conflictTerm === undefined) return { conflictIndex: lastIndex(log) + 1 };
   let conflictIndex = prevLogIndex;
-  while (
-    conflictIndex - 1 > log.lastIncludedIndex &&
-    termAt(log, conflictIndex - 1) === conflictTerm
-  ) {
-    conflictIndex -= 1;
-  }
+  while (entryAt(log, conflictIndex - 1)?.term === conflictTerm) conflictIndex -= 1;
   return { conflictTerm, conflictIndex };
 }
 
-export function indexFromHint(log: Log, hint: ConflictHint): Index {
+/** B4. The leader's next guess after a rejection. It is at most the rejected `prevLogIndex`. */
+export function indexFromHint(log: Log, prevLogIndex: Index, hint: ConflictHint): Index {
   if (hint.conflictTerm !== undefined) {
-    for (let index = lastIndex(log); index > 0; index -= 1) {
+    for (let index = prevLogIndex - 1; index > 0; index -= 1) {
       if (termAt(log, index) === hint.conflictTerm) return index + 1;
     }
   }
-  return hint.conflictIndex as number;
+  return Math.min(hint.conflictIndex ?? prevLogIndex, prevLogIndex);
 }
