@@ -1,3 +1,4 @@
+import { lastIndexOnDisk } from '#kit/lab3';
 import { defineScenario } from '#kit/lab4';
 
 export default defineScenario({
@@ -22,8 +23,10 @@ export default defineScenario({
     // A recent commit doesn't prove that a server is still the leader.
     const acknowledgments = { from: others, to: old, kind: 'rpc-reply' } as const;
     nemesis.delay({ ...acknowledgments, method: 'AppendEntries' }, 200);
+    const before = lastIndexOnDisk(story, old);
     const second = story.askPut('c1', old);
-    await story.waitForRequests(15);
+    // The write may wait for the next heartbeat. If it were overwritten, the server would need A3.
+    await story.waitForProgress(() => others.every((id) => lastIndexOnDisk(story, id) > before));
     const cuts = [
       nemesis.drop({ from: old, to: others }),
       nemesis.drop({ from: others, to: old, kind: 'rpc' }),
