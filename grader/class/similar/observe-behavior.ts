@@ -6,8 +6,9 @@ import { solutionEntry } from '../../engine/paths.ts';
 import { runConcurrently } from '../../engine/base/run-concurrently.ts';
 import { readSubmission } from '../../engine/programs/submission.ts';
 import { chooseScenarios } from '../../engine/suites/choose-scenarios.ts';
-import type { GradeTarget } from '../../kit/manifest.ts';
+import type { GradeTarget, Lab } from '../../kit/manifest.ts';
 import { readBehavior, type Behaviors } from './behavior.ts';
+import { listAnswerPrograms } from './list-answer-programs.ts';
 import type { ClassSubmission } from '../download/read-download.ts';
 import { unpackLabs } from '../submission/unpack-labs.ts';
 import { createSeed } from '../../engine/base/seeds.ts';
@@ -19,6 +20,19 @@ const MAX_EVENTS = 3000;
 const MAX_HANGS = 3;
 
 export type ObserveOptions = { readonly only?: string; readonly jobs?: number | undefined };
+
+async function observeFiles(
+  lab: Lab,
+  files: Readonly<Record<string, string>>,
+  observe: (entry: string) => Promise<Behaviors>,
+): Promise<Behaviors> {
+  const top = unpackLabs({ [lab.id]: files });
+  try {
+    return await observe(path.join(top, 'labs', lab.folder, 'index.ts'));
+  } finally {
+    fs.rmSync(top, { recursive: true, force: true });
+  }
+}
 
 /** Creates an observer that runs each scenario once per program, always with the same seed. */
 export async function createObserver(target: GradeTarget, { only, jobs }: ObserveOptions) {
@@ -54,13 +68,13 @@ export async function createObserver(target: GradeTarget, { only, jobs }: Observ
 
   return {
     /** Records the messages that a student's program sends. */
-    async observeSubmission({ labs }: ClassSubmission): Promise<Behaviors> {
-      const top = unpackLabs({ [lab.id]: labs[lab.id] ?? {} });
-      try {
-        return await observe(path.join(top, 'labs', lab.folder, 'index.ts'));
-      } finally {
-        fs.rmSync(top, { recursive: true, force: true });
-      }
+    observeSubmission: ({ labs }: ClassSubmission): Promise<Behaviors> =>
+      observeFiles(lab, labs[lab.id] ?? {}, observe),
+    async observeAnswers(): Promise<Behaviors[]> {
+      const observed: Behaviors[] = [];
+      for (const program of listAnswerPrograms(target))
+        observed.push(await observeFiles(lab, Object.fromEntries(program), observe));
+      return observed;
     },
     observeSolution: (): Promise<Behaviors> => observe(solutionEntry(lab)),
     end: (): void => workers.end(),

@@ -11,20 +11,37 @@ import { createProgressBar } from './progress-bar.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import type { Flags } from '../declarations/index.ts';
 
-/** The reference solution is compared too, because students can read it. */
+/** The course's own programs are compared too, because students can read them. */
 const SOLUTION = 'the solution';
+const ANSWERS = 'the worked answers';
 
 /** A pair is reported if at least this fraction of scenarios match (docs/instructors/class.md). */
 const MIN_SHARE = 0.5;
 
 const shareOf = ({ same, compared }: SimilarPair): number => same.length / Math.max(1, compared);
 
-/** Returns the pairs that behave identically in at least half the scenarios, most similar first. */
-export function findSimilarPairs(all: readonly (readonly [string, Behaviors])[]): SimilarPair[] {
-  const pairs = all.flatMap((one, i) => all.slice(i + 1).map((other) => comparePair(one, other)));
-  return pairs
+const rankPairs = (pairs: readonly SimilarPair[]): SimilarPair[] =>
+  pairs
     .filter((pair) => pair.same.length > 0 && shareOf(pair) >= MIN_SHARE)
     .toSorted((a, b) => shareOf(b) - shareOf(a) || b.compared - a.compared);
+
+type Observed = readonly [name: string, behaviors: Behaviors];
+
+/**
+ * Returns the pairs that behave identically in at least half the scenarios, most similar first.
+ * @param answers the worked answers' programs. A submission is paired only with the closest one.
+ */
+export function findSimilarPairs(
+  submissions: readonly Observed[],
+  solution: Behaviors,
+  answers: readonly Behaviors[],
+): SimilarPair[] {
+  const all: Observed[] = [[SOLUTION, solution], ...submissions];
+  const pairs = all.flatMap((one, i) => all.slice(i + 1).map((other) => comparePair(one, other)));
+  const copies = submissions.flatMap((submission) =>
+    rankPairs(answers.map((answer) => comparePair([ANSWERS, answer], submission))).slice(0, 1),
+  );
+  return rankPairs([...pairs, ...copies]);
 }
 
 /** Groups pairs that share a submission, so that five copies show as one group, not ten pairs. */
@@ -82,10 +99,9 @@ export async function similarCommand(
   const style = detectStyle();
   const print = createPrinter(style);
   const showProgress = createProgressBar(style);
-  const jobs = flags.jobs;
-  const observer = await createObserver(target, { ...readSettings(flags), jobs });
+  const observer = await createObserver(target, { ...readSettings(flags), jobs: flags.jobs });
   try {
-    const all: [string, Behaviors][] = [[SOLUTION, await observer.observeSolution()]];
+    const all: Observed[] = [];
     const chosen = submissions
       .filter(({ labs }) => labs[lab.id])
       .toSorted((a, b) => (a.student < b.student ? -1 : 1));
@@ -93,9 +109,11 @@ export async function similarCommand(
       all.push([submission.student, await observer.observeSubmission(submission)]);
       showProgress(i + 1, chosen.length, submission.student);
     }
+    const solution = await observer.observeSolution();
+    if (solution.size === 0) print('Skipped the solution, which is missing or unreadable.');
     const unread = all.filter(([, behaviors]) => behaviors.size === 0).map(([name]) => name);
     if (unread.length > 0) print(`Skipped these unreadable submissions: ${unread.join(', ')}`);
-    const pairs = findSimilarPairs(all);
+    const pairs = findSimilarPairs(all, solution, await observer.observeAnswers());
     print(...groupPairs(pairs).flatMap(describeGroup));
     print(
       pairs.length > 0
