@@ -12,6 +12,9 @@ export const GRADES_FOLDER = path.join(WORKSPACE, '.grades');
 /** The student's copies of the puzzles (buggy programs to fix). */
 export const PUZZLES_FOLDER = path.join(GRADES_FOLDER, 'fix');
 
+/** The student's copies of the worked answers' programs. */
+export const ANSWERS_FOLDER = path.join(GRADES_FOLDER, 'answers');
+
 /** Converts an absolute path to the workspace-relative form that reports show. */
 export const displayPath = (file: string): string =>
   path.relative(WORKSPACE, file).split(path.sep).join('/');

@@ -5,10 +5,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '../../engine/base/usage-error.ts';
+import { hasSolution } from '../../engine/install/course-sources.ts';
 import { HANDOUT } from '../../engine/install/handout.ts';
 import { isInstalledCourse, RECORD_FILE } from '../../engine/install/places.mjs';
 import { ROOT, WORKSPACE } from '../../engine/paths.ts';
+import { LABS } from '../../labs/index.ts';
 import { type CommandName, COMMANDS } from '../commands/declarations/index.ts';
+
+export const NO_SOLUTIONS =
+  'Your instructor has left the solutions and debriefs out of this course.';
 
 /** Whether the installed command is being run from a folder that isn't a workspace. */
 export const isOutsideWorkspace = (): boolean =>
@@ -19,7 +24,7 @@ export function isOffered(name: CommandName): boolean {
   const { needs } = COMMANDS[name];
   if (needs === 'clone') return !isInstalledCourse(ROOT);
   if (needs === 'sources') return !HANDOUT;
-  return HANDOUT?.hasSolutions !== false || (name !== 'solution' && name !== 'fix');
+  return (name !== 'solution' && name !== 'fix') || LABS.some(hasSolution);
 }
 
 /** @throws UsageError */

@@ -1,7 +1,8 @@
 /** Reads the worked answers. Each one changes the program that the previous one left. */
 import path from 'node:path';
 import type { Lab, Part } from '../../kit/manifest.ts';
-import { readCourseSources } from '../install/course-sources.ts';
+import { UsageError } from '../base/usage-error.ts';
+import { hasSolution, readCourseSources } from '../install/course-sources.ts';
 import { normalizeLineEnds } from '../loader/plain-file.ts';
 import { findSkeleton, listReleasedTexts, readGivenFile } from '../loader/skeletons.ts';
 import { solutionFolder } from '../paths.ts';
@@ -34,8 +35,9 @@ export const listAnswerTopics = (lab: Lab): AnswerTopic[] =>
     })),
   );
 
-/** Returns a lab's answers in order. A handout without solutions has none. */
+/** Returns a lab's answers in order. A lab without its solution has none. */
 export function readAnswers(lab: Lab): Answer[] {
+  if (!hasSolution(lab)) return [];
   const texts = readCourseSources(path.join(solutionFolder(lab), 'steps'));
   return listAnswerTopics(lab).flatMap((topic) => {
     const text = texts.get(path.basename(topic.source));
@@ -63,7 +65,9 @@ function buildVersions(lab: Lab, answers: readonly Answer[], file: string): stri
     const versions = applyAnswers(answers, file, start);
     if (Array.isArray(versions)) return versions;
   }
-  throw new Error(`the diffs in ${current.source} don't apply to ${file}. Restore the page`);
+  throw new UsageError(
+    `${current.source} doesn't apply to ${file}. Restore that page and the earlier ones`,
+  );
 }
 
 /**

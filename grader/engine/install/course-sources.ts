@@ -2,7 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { ROOT } from '../paths.ts';
+import type { Lab } from '../../kit/manifest.ts';
+import { ROOT, solutionEntry } from '../paths.ts';
 import { HANDOUT } from './handout.ts';
 import { SOURCES_FILE } from './places.mjs';
 import { listFolder } from './list-folder.mjs';
@@ -11,6 +12,13 @@ import { listFolder } from './list-folder.mjs';
 type Sources = ReadonlyMap<string, string>;
 
 export const compressSources = (sources: Sources): Buffer => gzipSync(JSON.stringify([...sources]));
+
+/**
+ * Whether students may read a lab's solution. If an instructor has deleted it from a clone, an
+ * update can bring back the folder with a few new files, so this looks for the entry file.
+ */
+export const hasSolution = (lab: Lab): boolean =>
+  HANDOUT?.hasSolutions !== false && fs.existsSync(solutionEntry(lab));
 
 let unpacked: Sources | undefined;
 

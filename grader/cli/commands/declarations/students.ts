@@ -184,12 +184,24 @@ export const STUDENT_COMMANDS = {
     flags: {
       yes: { description: 'replace your files with the original skeletons' },
       given: { description: 'restore given files instead, leaving your own files alone' },
+      answer: { description: "use a step's worked answer instead of the skeletons" },
     },
+    conflicts: [
+      {
+        flag: 'answer',
+        excludes: 'given',
+        sentence: '--answer replaces your files, and --given leaves them alone. Use only one.',
+      },
+    ],
   }),
   solution: declareCommand({
-    purpose: "Show a lab's reference solution and debrief.",
+    purpose: "Show a worked answer or a lab's reference solution.",
     needs: 'labs',
-    examples: [['lab1', 'in a workspace, write them to solutions/']],
+    examples: [
+      ['lab3b2', "one step's answer, and the program up to that step"],
+      ['lab3b', 'list the answers for Part B'],
+      ['lab1', 'put the solution and its debrief in solutions/'],
+    ],
   }),
   init: declareCommand({
     purpose: 'Create a spoiler-free copy of the labs as a workspace or handout.',
@@ -205,7 +217,7 @@ export const STUDENT_COMMANDS = {
     flags: {
       labs: { value: 'LABS', many: true, description: 'only these labs, such as lab1,lab3' },
       suites: { value: 'DIR', many: true, description: 'include this suite (can be repeated)' },
-      'no-solutions': { description: 'omit solution source code, debriefs and puzzles' },
+      'no-solutions': { description: 'omit solution source code, answers, debriefs and puzzles' },
     },
   }),
   update: declareCommand({

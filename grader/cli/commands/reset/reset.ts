@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import path from 'node:path';
 import { findSkeleton, findOriginal } from '../../../engine/loader/skeletons.ts';
 import { readTarget } from '../../args/targets.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
@@ -12,6 +13,12 @@ import {
   listModifiedGivenFiles,
   listModifiedHarnessFiles,
 } from '../../../engine/programs/provided-files.ts';
+import { hasText } from '../../../engine/answers/answer-copy.ts';
+import { readAnswers } from '../../../engine/answers/answers.ts';
+import { buildAnswerFiles, findAnswer, nameAnswer } from '../../../engine/answers/find-answer.ts';
+import { detectStyle } from '../../../formats/text/terminal-style.ts';
+import { createPrinter } from '../../terminal/printer.ts';
+import { NO_ANSWER } from '../show-answer.ts';
 import { findCommittedText } from './committed-text.ts';
 import { replaceFiles } from './replace-files.ts';
 
@@ -59,10 +66,46 @@ function restoreGivenFiles(words: readonly string[]): number {
   return 0;
 }
 
+function askToConfirm(files: Iterable<string>, replacement: string, args: string): number {
+  createPrinter(detectStyle())(
+    `These files will be replaced with ${replacement}:`,
+    ...[...files].map((file) => `  ${file}`),
+    'Your versions will be saved in .grades/before-reset. To continue, run: ' +
+      `npm run reset ${args} --yes`,
+  );
+  return 0;
+}
+
+/** `npm run reset lab3b2 -- --answer` replaces the student's files with an answer's program. */
+function resetToAnswer(target: GradeTarget, isConfirmed: boolean): number {
+  const { lab, part, step } = target;
+  const answer = findAnswer(target);
+  if (!answer) {
+    const first = readAnswers(lab).find((other) => !part || other.part.id === part.id);
+    if (step || !first) throw new UsageError(NO_ANSWER);
+    throw new UsageError(
+      `Specify one answer, for example: npm run reset ${nameAnswer(lab, first)} -- --answer`,
+    );
+  }
+  const texts = new Map(
+    [...buildAnswerFiles(lab, answer)].map(([file, text]) => [`labs/${lab.folder}/${file}`, text]),
+  );
+  // Otherwise, running the command twice would make the answer the student's newest backup.
+  if ([...texts].every(([file, text]) => hasText(path.join(WORKSPACE, file), text))) {
+    console.log(`Your files already match answer ${answer.id}. Nothing was changed.`);
+    return 0;
+  }
+  const args = `${nameAnswer(lab, answer)} -- --answer`;
+  if (!isConfirmed) return askToConfirm(texts.keys(), `those of answer ${answer.id}`, args);
+  sayDone(replaceFiles(texts));
+  return 0;
+}
+
 /** `npm run reset lab1 [-- --yes]` backs up the student's files and restores the skeletons. */
 export async function resetCommand({ words, flags }: CommandLine<'reset'>): Promise<number> {
   if (flags.given) return restoreGivenFiles(words);
   const target = readTarget('reset', words);
+  if (flags.answer) return resetToAnswer(target, flags.yes ?? false);
   const files = studentFiles(target);
   if (target.step) {
     const { lab, part } = target;
@@ -72,15 +115,7 @@ export async function resetCommand({ words, flags }: CommandLine<'reset'>): Prom
         `${part?.id}: ${files.join(', ')}.`,
     );
   }
-  if (!flags.yes) {
-    console.log('These files will be replaced with their skeletons:');
-    for (const file of files) console.log(`  ${file}`);
-    const command = `npm run reset ${words[0]} -- --yes`;
-    console.log(
-      `Your versions will be saved in .grades/before-reset. To continue, run: ${command}`,
-    );
-    return 0;
-  }
+  if (!flags.yes) return askToConfirm(files, 'their skeletons', `${words[0]} --`);
   const lost = files.filter((file) => findSkeleton(file) === undefined);
   if (lost.length > 0) throw new UsageError(`${describeLoss(lost)} Nothing was changed.`);
   sayDone(replaceFiles(new Map(files.map((file) => [file, findSkeleton(file)]))));

@@ -46,6 +46,7 @@ test('end to end: a student edits, updates and zips a handout, and class grades 
     1,
   );
 
+  expect(type(student, 'solution', 'lab1a1').code).toBe(2);
   expect(type(student, 'reset', '--given').code).toBe(0);
   expect(student.read(TYPES)).toBe(given);
   const graded = type(student, 'grade', 'lab1a', '--json', ...QUICK);

@@ -79,6 +79,13 @@ const findSpoilers = (texts: Texts, spoiling: ReadonlySet<string>): string[] =>
     listLines([text]).flatMap((line) => (spoiling.has(line) ? [`${file}: ${line}`] : [])),
   );
 
+/** Finds the pages that say how to get a worked answer. The changelog only records history. */
+const findAnswerOffers = (texts: Texts): string[] =>
+  [...texts]
+    .filter(([file]) => file.endsWith('.md') && !file.endsWith('CHANGELOG.md'))
+    .filter(([, text]) => /npm run solution lab\d[a-z]|--answer\b/.test(text))
+    .map(([file]) => file);
+
 /** Finds the exam answers page, and any file that links to it or quotes it. */
 function findExamAnswers(texts: Texts): string[] {
   const page = fs.readFileSync(path.join(ROOT, 'docs/instructors/exam-answers.md'), 'utf8');
@@ -219,6 +226,7 @@ describe('a handout', () => {
     );
     expect(findExamAnswers(texts)).toEqual([]);
     expect(findSpoilers(texts, listSpoilingLines())).toEqual([]);
+    expect(findAnswerOffers(texts)).toEqual([]);
     expect(
       [...texts.keys()].flatMap((file) => /\/suites\/week-5\/(.*)/.exec(file)?.[1] ?? []),
     ).toEqual(['lab.ts', `scenarios/${lab3.example.scenario}.ts`]);
@@ -226,7 +234,9 @@ describe('a handout', () => {
 
   test('has the solutions of its own labs only', async () => {
     await init('one-lab', '--labs', 'lab3');
-    const { sources } = await openWorkspace('one-lab');
+    const { texts, sources } = await openWorkspace('one-lab');
+    expect(findAnswerOffers(texts)).toContain('node_modules/partial-failure/docs/answers.md');
+    expect(sources.has('solutions/lab3-raft/steps/a1.md')).toBe(true);
     expect(sources.has('solutions/lab3-raft/DEBRIEF.md')).toBe(true);
     expect([...sources.keys()].filter((file) => !file.includes('/lab3-raft/'))).toEqual([]);
   });

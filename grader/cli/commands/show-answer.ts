@@ -1,0 +1,80 @@
+import path from 'node:path';
+import { writeAnswerCopy } from '../../engine/answers/answer-copy.ts';
+import { readAnswers, type Answer } from '../../engine/answers/answers.ts';
+import {
+  buildAnswerFiles,
+  findAnswer,
+  formatAnswerCommand,
+  nameAnswer,
+} from '../../engine/answers/find-answer.ts';
+import { quoteForShell } from '../../engine/base/quote-for-shell.ts';
+import { UsageError } from '../../engine/base/usage-error.ts';
+import { ANSWERS_FOLDER, displayPath, labFolder } from '../../engine/paths.ts';
+import { describeWriteError } from '../../engine/saved/write-errors.ts';
+import { answerLines } from '../../formats/text/answer-lines.ts';
+import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
+import type { GradeTarget, Lab, Part } from '../../kit/manifest.ts';
+import { toTypedPath } from '../args/typed-path.ts';
+import { createPrinter } from '../terminal/printer.ts';
+
+export const NO_ANSWER = 'Your instructor has left this worked answer out of the course.';
+
+/** Git is the only diff tool that students have on every system. */
+function formatCompareCommand(lab: Lab, folder: string, { independent, files }: Part): string {
+  const only = independent && files.length === 1 ? files : [];
+  const paths = [labFolder(lab), folder].map((top) =>
+    quoteForShell(toTypedPath(path.join(top, ...only))),
+  );
+  // The filter hides the files that only the lab has, such as its assignment and tests.
+  return `git diff --no-index ${only.length > 0 ? '' : '--diff-filter=AM '}${paths.join(' ')}`;
+}
+
+/** Writes the answer's program, and returns the lines that say what to do with it. */
+function offerProgram(lab: Lab, answer: Answer, style: TerminalStyle): string[] {
+  const name = nameAnswer(lab, answer);
+  const files = buildAnswerFiles(lab, answer);
+  const wrap = (text: string): string[] => wrapText(text, style.width);
+  let folder: string;
+  try {
+    folder = writeAnswerCopy(lab, name, files);
+  } catch (error) {
+    return wrap(
+      `The program cannot be written to ${displayPath(ANSWERS_FOLDER)}: ` +
+        `${describeWriteError(error)}. Then run this command again.`,
+    ).map(style.yellow);
+  }
+  const kept =
+    `Your earlier copy, ${displayPath(ANSWERS_FOLDER)}/${name}, has been edited or is from an ` +
+    'older version of the course. It was left unchanged.';
+  const what = answer.part.independent ? 'for part' : 'as of step';
+  return [
+    ...wrap(`The program ${what} ${answer.id} is in ${displayPath(folder)}.`),
+    ...(path.basename(folder) === name ? [] : wrap(kept).map(style.yellow)),
+    '',
+    'To compare your code with it:',
+    `  ${formatCompareCommand(lab, folder, answer.part)}`,
+    "To grade it, which doesn't count as progress:",
+    `  npm run grade ${name} -- --entry ${displayPath(folder)}`,
+    'To back up your files and continue from this answer:',
+    `  npm run reset ${name} -- --answer`,
+  ];
+}
+
+/** Prints a step's worked answer, or lists the answers of a part. @throws UsageError */
+export function showAnswer(target: GradeTarget): void {
+  const { lab, part, step } = target;
+  const style = detectStyle();
+  const print = createPrinter(style);
+  const answer = findAnswer(target);
+  if (answer) {
+    print(...answerLines(answer.page, style));
+    print(style.bold('The whole program'), '', ...offerProgram(lab, answer, style));
+    return;
+  }
+  const ofPart = readAnswers(lab).filter((listed) => listed.part.id === part?.id);
+  if (step || ofPart.length === 0) throw new UsageError(NO_ANSWER);
+  print(
+    `The worked answers for part ${part?.id}, one step at a time:`,
+    ...ofPart.map((listed) => `  ${formatAnswerCommand(lab, listed)}   ${style.dim(listed.title)}`),
+  );
+}
