@@ -2,7 +2,7 @@
 import type { SiteFiles } from '../../../site/build-site.ts';
 import { parseLink } from '../../../site/figures/run/run-link.ts';
 
-const unescape = (text: string): string =>
+export const unescape = (text: string): string =>
   text
     .replace(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
     .replaceAll('&amp;', '&');

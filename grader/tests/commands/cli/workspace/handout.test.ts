@@ -115,9 +115,14 @@ function buildWorkspaceSite(texts: Texts, folder: string): Texts {
 
 describe('a workspace with all labs', () => {
   let opened: Awaited<ReturnType<typeof openWorkspace>>;
+  let site: Texts;
   beforeAll(async () => {
     await init('all');
     opened = await openWorkspace('all');
+    const revealed = [...opened.sources].filter(([file]) =>
+      /^solutions\/lab1-rpc\/[^/]+$/.test(file),
+    );
+    site = buildWorkspaceSite(new Map([...opened.texts, ...revealed]), path.join(installed, 'all'));
   });
 
   test('has the figures, every file of every lab, and under 200 files besides Lab 7', () => {
@@ -163,10 +168,18 @@ describe('a workspace with all labs', () => {
   test('has the exam problems but not their answers, and so does its site', () => {
     expect(opened.texts.get('notes/exam-problems.md')).toContain('The answers and marking schemes');
     expect(findExamAnswers(new Map([...opened.texts, ...opened.sources]))).toEqual([]);
-    const site = buildWorkspaceSite(opened.texts, installed);
     expect(site.get('assets/search.js')).toContain('exam-problems.html#');
     expect(findExamAnswers(site)).toEqual([]);
     expect(findDeadLinks(site, (file) => file.startsWith('assets/'))).toEqual([]);
+  });
+
+  test('has a site with the worked answers, and with the code of revealed solutions only', () => {
+    expect(site.get('lab3.html')).toContain('data-answer="lab3b2"');
+    expect(site.get('assets/answers/lab3b2.js')).toContain('<ins');
+    expect(site.get('lab1-debrief.html')).toMatch(/<figcaption>solutions\/.*\s*<pre/);
+    const sources = [...site].filter(([file]) => file.startsWith('solutions-'));
+    expect(new Set(sources.map(([file]) => file.split('-')[1]))).toEqual(new Set(['lab1']));
+    for (const [file, text] of sources) expect(text, file).toContain('<span class="c">/**');
   });
 
   test('has packed code that parses the same as TypeScript and JavaScript', async () => {
@@ -225,6 +238,10 @@ describe('a handout', () => {
       ),
     );
     expect(findExamAnswers(texts)).toEqual([]);
+    const offering = [...buildWorkspaceSite(texts, path.join(installed, 'handout'))].filter(
+      ([file, text]) => /^assets\/answers|^solutions-/.test(file) || text.includes(' data-answer='),
+    );
+    expect(offering.map(([file]) => file)).toEqual([]);
     expect(findSpoilers(texts, listSpoilingLines())).toEqual([]);
     expect(findAnswerOffers(texts)).toEqual([]);
     expect(

@@ -3,6 +3,9 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { listDiffBlocks } from '../../../../engine/answers/answer-page.ts';
+import { buildProgramAfter, readAnswers } from '../../../../engine/answers/answers.ts';
+import { findLab } from '../../../../labs/run-scenario.ts';
 import { buildSite } from '../../../../site/build-site.ts';
 import { createFigureFiles } from '../../../../site/figure-files.ts';
 import { serveSite } from '../../../../site/serve-site.ts';
@@ -26,10 +29,10 @@ const openFile = (name: string, options?: PageOptions) =>
   openPage(browser, path.join(folder, name), { ready: 'main', ...options });
 
 /** Returns the serious accessibility violations that axe finds, with the offending elements. */
-async function findAxeViolations(page: Page): Promise<string[]> {
+async function findAxeViolations(page: Page, within = 'html'): Promise<string[]> {
   const isLoaded = await page.evaluate<boolean>('"axe" in window');
   if (!isLoaded) await page.evaluate(`${await readAxe()}; undefined`);
-  return page.evaluate(`axe.run({ preload: false }).then(({ violations }) =>
+  return page.evaluate(`axe.run('${within}', { preload: false }).then(({ violations }) =>
     violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
       .map(({ id, nodes }) => id + ': ' + nodes.slice(0, 3).map(({ html }) => html).join(' ')))`);
@@ -189,6 +192,60 @@ test('a timeline lists its events for a screen reader, and announces each step',
   await timeline.press('Home');
   await timeline.press('ArrowDown');
   expect(await timeline.ariaSnapshot()).toMatch(/status: "0.0 ms, c1.*deposit m1/);
+});
+
+test('a worked answer opens on a click, fits a phone, and copies as plain code', async () => {
+  const page = await openFile('lab3.html', {
+    viewport: { width: 375, height: 700 },
+    permissions: ['clipboard-read', 'clipboard-write'],
+  });
+  const paste = () => page.evaluate<string>('navigator.clipboard.readText()');
+  const lab = findLab('lab3');
+  const fold = '[data-answer=lab3a2]';
+  expect(await page.locator('.listing').count()).toBe(0);
+  await page.click(`${fold} > summary`);
+
+  const listing = page.locator('.listing:has(del):has(ins)').first();
+  const { lines = [] } =
+    listDiffBlocks(readAnswers(lab)[1]?.page ?? [])
+      .flatMap(({ hunks }) => hunks)
+      .find((hunk) => ['+', '-'].every((mark) => hunk.lines.some((line) => line[0] === mark))) ??
+    {};
+  const code = lines.map((line) => (line[0] === '-' ? '' : `${line.slice(1)}\n`)).join('');
+  await listing.locator('pre').selectText();
+  await page.keyboard.press('ControlOrMeta+c');
+  expect((await paste()).trim()).toBe(code.trim());
+  await page.evaluate(`navigator.clipboard.writeText('')`);
+  await listing.locator('button').click();
+  expect(await paste()).toBe(code);
+  const markers = await page.evaluate(`['ins', 'del'].map((tag) =>
+    getComputedStyle(document.querySelector(tag), '::before').content)`);
+  expect(markers).toEqual(['"+"', '"−"']);
+
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme });
+    expect(await findAxeViolations(page, fold), colorScheme).toEqual([]);
+  }
+  await page.click('text=Show all of raft.ts');
+  expect(await page.textContent(`${fold} details pre`)).toBe(
+    buildProgramAfter(lab, 'A2').get('raft.ts'),
+  );
+  const isTooWide = await page.evaluate(`[...document.querySelectorAll('html, .listing pre')]
+    .some((element) => element.scrollWidth > element.clientWidth)`);
+  expect(isTooWide).toBe(false);
+});
+
+test('a worked answer that fails to download says so, and can be retried', async () => {
+  const read = (name: string) => [name, fs.readFileSync(path.join(folder, name))] as const;
+  const files = new Map(['lab1.html', 'assets/site.js'].map(read));
+  const server = await serveSite(files, 0, () => Promise.resolve(undefined));
+  const tab = await (await openProfile(browser)).openTab(`${server.url}lab1.html`);
+  await tab.press('[data-answer=lab1a1] > summary', 'Enter');
+  expect(await tab.textContent('.worked-answer [role=alert]')).toContain('The download failed.');
+  server.show(new Map([read('assets/answers/lab1a1.js')]));
+  await tab.click('button:text-is("Try again")');
+  await tab.waitForSelector('summary:focus + div .listing ins .k');
+  await server.close();
 });
 
 test('only opened answers are printed', async () => {

@@ -49,6 +49,9 @@ test.each(TESTED_LABS)(
       expect(await count('details:not([open])'), step).toBe(source.split('<details').length - 1);
       await tab.evaluate(LOAD_FIGURES);
       expect(await tab.locator('#step summary > b').count(), `hints in ${step}`).toBe(0);
+      expect(await tab.textContent('#task [data-answer]:not([open]) > summary')).toMatch(
+        new RegExp(`(step ${step}|part ${step.charAt(0)})$`),
+      );
       // The excerpt has a title, and some text between its two links to the note.
       const excerpt = await tab.locator('.note:not([hidden]) > *').allTextContents();
       expect(excerpt[0], step).toMatch(/^From note \d\d: \S/);
