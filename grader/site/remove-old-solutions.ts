@@ -1,12 +1,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { listWrittenNames } from '../engine/install/list-folder.mjs';
-import { ANSWERS_FOLDER } from './answers/answer-scripts.ts';
+import { ANSWER_ASSETS } from './answers/answer-scripts.ts';
 
 /** The names that the site generates for such files, by folder. */
 const GENERATED: Readonly<Record<string, RegExp>> = {
   '.': /^(solutions|grader-labs)-lab\d-.+(\.ts|-steps-\w+\.md|-mutants)\.html$/,
-  [ANSWERS_FOLDER]: /^lab\d.+\.js$/,
+  [ANSWER_ASSETS]: /^lab\d.+\.js$/,
 };
 
 /**

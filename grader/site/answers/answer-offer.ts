@@ -1,15 +1,13 @@
 /** The folds that offer worked answers. They are empty until page/answer-folds.ts fills them. */
-import type { AnswerTopic } from '../../engine/answers/answers.ts';
+import type { Answer } from '../../engine/answers/answers.ts';
+import { formatAnswerCommand, nameAnswer } from '../../engine/answers/find-answer.ts';
 import type { Lab } from '../../kit/manifest.ts';
 import type { SitePage } from '../course.ts';
 import { createRawHtml } from '../edit-tokens.ts';
 import { html, type Html } from '../html.ts';
 import { measureFoldChange, type Token } from '../markdown.ts';
 
-/** Returns the name that `npm run solution` takes, such as `lab3b2`. */
-export const nameAnswer = (lab: Lab, { id }: AnswerTopic): string => lab.id + id.toLowerCase();
-
-export const describeTopic = ({ id, part }: AnswerTopic): string =>
+export const describeTopic = ({ id, part }: Answer): string =>
   id === part.id ? `part ${id}` : `step ${id}`;
 
 /** Renders a fold whose contents are in `assets/answers/NAME.js`. */
@@ -21,11 +19,11 @@ export const renderAnswerFold = (name: string, summary: Html): Html =>
     </div>
   </details>`;
 
-export function renderAnswerOffer(lab: Lab, topic: AnswerTopic): Html {
-  const name = nameAnswer(lab, topic);
+export function renderAnswerOffer(lab: Lab, answer: Answer): Html {
+  const command = formatAnswerCommand(lab, answer);
   return html`<div class="worked-answer">
-    <p>Stuck after the hints? Open the answer, or run <code>npm run solution ${name}</code>.</p>
-    ${renderAnswerFold(name, html`Show the answer to ${describeTopic(topic)}`)}
+    <p>Stuck after the hints? Open the answer, or run <code>${command}</code>.</p>
+    ${renderAnswerFold(nameAnswer(lab, answer), html`Show the answer to ${describeTopic(answer)}`)}
   </div>`;
 }
 

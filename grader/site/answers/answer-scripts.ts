@@ -4,16 +4,18 @@
  */
 import { listDiffBlocks } from '../../engine/answers/answer-page.ts';
 import { buildPrograms, type Answer } from '../../engine/answers/answers.ts';
+import { buildAnswerFiles, nameAnswer } from '../../engine/answers/find-answer.ts';
+import type { Lab } from '../../kit/manifest.ts';
 import type { SitePage } from '../course.ts';
 import { copyToken } from '../edit-tokens.ts';
 import { highlightLines } from '../highlight-code.ts';
 import { html, type Html } from '../html.ts';
 import { parsePage } from '../markdown.ts';
 import { renderMarkdown, type PageLinks } from '../render-markdown.ts';
-import { describeTopic, nameAnswer, renderAnswerFold } from './answer-offer.ts';
+import { describeTopic, renderAnswerFold } from './answer-offer.ts';
 import { renderHunk, renderWholeFile } from './render-listing.ts';
 
-export const ANSWERS_FOLDER = 'assets/answers';
+export const ANSWER_ASSETS = 'assets/answers';
 
 /** The highlighted lines of each file, with the name of the script that shows them. */
 type Versions = ReadonlyMap<string, { readonly lines: readonly Html[]; readonly script?: string }>;
@@ -46,11 +48,12 @@ function renderPieces({ page }: Answer, before: Versions, after: Versions): Html
   });
 }
 
-/** Offers the files that differ from the skeleton. A part that stands alone shows only its own. */
-function renderFileFolds(answer: Answer, before: Versions, after: Versions): Html {
+/** Offers the files that differ from the skeleton. */
+function renderFileFolds(lab: Lab, answer: Answer, after: Versions): Html {
   const { independent } = answer.part;
+  const shown = independent ? buildAnswerFiles(lab, answer) : after;
   const folds = [...after].flatMap(([file, { script }]) =>
-    script === undefined || (independent && script === before.get(file)?.script)
+    script === undefined || !shown.has(file)
       ? []
       : renderAnswerFold(script, html`Show all of <code>${file}</code>`),
   );
@@ -68,7 +71,7 @@ export function createAnswerScripts({ lab, answers = [] }: SitePage): Map<string
   if (!lab || answers.length === 0) return scripts;
   const addScript = (name: string, { text }: Html): void => {
     const script = `document.currentScript.exported = ${JSON.stringify(text)};`;
-    scripts.set(`${ANSWERS_FOLDER}/${name}.js`, script);
+    scripts.set(`${ANSWER_ASSETS}/${name}.js`, script);
   };
   const programs = buildPrograms(lab, [...answers]);
   let before: Versions = new Map(
@@ -84,7 +87,7 @@ export function createAnswerScripts({ lab, answers = [] }: SitePage): Map<string
       addScript(version.script, renderWholeFile(file, version.lines));
     }
     const pieces = renderPieces(answer, before, after);
-    addScript(name, html`${pieces} ${renderFileFolds(answer, before, after)}`);
+    addScript(name, html`${pieces} ${renderFileFolds(lab, answer, after)}`);
     before = after;
   }
   return scripts;
