@@ -9,6 +9,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { runCommand } from '../../../../cli/main.ts';
 import { PACKED_HEADER } from '../../../../cli/workspace/pack-code.ts';
 import { COURSE_ARCHIVE, hashFile, readWorkspaceRecord } from '../../../../cli/workspace/record.ts';
+import { compressSources } from '../../../../engine/install/course-sources.ts';
+import { SOURCES_FILE } from '../../../../engine/install/places.mjs';
 import { ROOT } from '../../../../engine/paths.ts';
 import { writeStandaloneSuite } from '../../../../engine/suites/write-suite.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
@@ -98,11 +100,14 @@ function findExamAnswers(texts: Texts): string[] {
 }
 
 /** Builds the site, without the editor, using the course package installed in a workspace. */
-function buildWorkspaceSite(texts: Texts, folder: string): Texts {
+function buildWorkspaceSite(texts: Texts, sources: Texts, name: string): Texts {
+  const folder = path.join(installed, name);
   for (const [file, text] of texts) {
     fs.mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
     fs.writeFileSync(path.join(folder, file), text);
   }
+  const course = path.join(folder, 'node_modules/partial-failure');
+  fs.writeFileSync(path.join(course, SOURCES_FILE), compressSources(sources));
   linkPackages(folder);
   const script = `
     import { buildSite } from './node_modules/partial-failure/grader/site/build-site.ts';
@@ -122,7 +127,7 @@ describe('a workspace with all labs', () => {
     const revealed = [...opened.sources].filter(([file]) =>
       /^solutions\/lab1-rpc\/[^/]+$/.test(file),
     );
-    site = buildWorkspaceSite(new Map([...opened.texts, ...revealed]), path.join(installed, 'all'));
+    site = buildWorkspaceSite(new Map([...opened.texts, ...revealed]), opened.sources, 'all');
   });
 
   test('has the figures, every file of every lab, and under 200 files besides Lab 7', () => {
@@ -238,7 +243,7 @@ describe('a handout', () => {
       ),
     );
     expect(findExamAnswers(texts)).toEqual([]);
-    const offering = [...buildWorkspaceSite(texts, path.join(installed, 'handout'))].filter(
+    const offering = [...buildWorkspaceSite(texts, sources, 'handout')].filter(
       ([file, text]) => /^assets\/answers|^solutions-/.test(file) || text.includes(' data-answer='),
     );
     expect(offering.map(([file]) => file)).toEqual([]);
