@@ -1,4 +1,29 @@
-import { defineScenario } from '#kit/lab1';
+import { defineScenario, JUNK, type BankStory } from '#kit/lab1';
+import { isNthSeed } from '#kit/wide';
+
+async function replyAfterRestart(story: BankStory): Promise<void> {
+  const { nemesis } = story;
+  story.note('A new client makes a call, restarts before the reply arrives, and calls again.');
+  story.addClients(['c2']);
+  const stale = nemesis.hold({ to: 'c2', kind: 'reply' });
+  void story.deposit('c2');
+  await story.until(() => stale.count > 0);
+  stale.lift();
+  nemesis.crash('c2', { for: 50 });
+  await story.sleep(51);
+  const memo = story.nextMemo();
+  const fresh = nemesis.hold({ to: 'c2', where: story.matchCalls(memo) });
+  const call = story.call('c2', 'balance', { memo, account: 'bob' });
+  await story.until(() => fresh.count > 0);
+
+  story.note('Malformed datagrams and the old reply arrive ahead of the new reply.');
+  for (const junk of JUNK) nemesis.forge('bank', 'c2', junk);
+  stale.release();
+  await story.sleep(10);
+  fresh.lift();
+  fresh.release();
+  await call;
+}
 
 export default defineScenario({
   steps: ['A1'],
@@ -59,5 +84,6 @@ export default defineScenario({
     both.release();
     story.witness('together', both.count >= pair.length);
     await Promise.all(deposits);
+    if (isNthSeed(story, 6)) await replyAfterRestart(story);
   },
 });

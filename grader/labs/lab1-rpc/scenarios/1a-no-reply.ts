@@ -1,4 +1,5 @@
 import { defineScenario, MAX_OPEN } from '#kit/lab1';
+import { isNthSeed } from '#kit/wide';
 
 export default defineScenario({
   steps: ['A2'],
@@ -43,5 +44,9 @@ export default defineScenario({
       await story.sleep(10);
     }
     await Promise.all(crowd);
+    if (!isNthSeed(story, 4)) return;
+
+    story.note('One call has more time than the default.');
+    await story.deposit('c1', amount, { to: 'nobody', within: 25_000 });
   },
 });

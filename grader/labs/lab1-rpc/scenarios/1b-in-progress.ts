@@ -1,11 +1,24 @@
-import { defineScenario, drawWrite } from '#kit/lab1';
-import { drawDuration, seedNumber } from '#kit/wide';
+import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
+import { drawDuration, seedNumber, isNthSeed } from '#kit/wide';
 
 /**
  * Processing times in ms for the first two seeds. The long one catches a server whose in-progress
  * marker expires.
  */
 const THINK = [300, 150_000];
+
+/** Each call has its own client, because overlapping calls from one client need step B4. */
+async function overlapCalls(story: BankStory): Promise<void> {
+  story.note('Requests from two clients reach a second bank at the same moment.');
+  const nodes = ['c2', 'c3'];
+  story.addBank({ think: 100 }, 'branch');
+  story.addClients(nodes);
+  const held = nodes.map((from) => story.nemesis.hold({ from, kind: 'request' }));
+  const calls = nodes.map((node) => story.deposit(node, 1, { to: 'branch' }));
+  await story.until(() => held.every(({ count }) => count > 0));
+  story.nemesis.endAllFaults();
+  await Promise.all(calls);
+}
 
 export default defineScenario({
   steps: ['B3'],
@@ -45,5 +58,6 @@ export default defineScenario({
     // If the server wrongly accepted a duplicate, give it time to finish executing. We normally
     // wait for a read, but a very slow bank would miss the read's deadline, so then we sleep.
     await (think > 500 ? story.sleep(think) : story.balance('c1'));
+    if (isNthSeed(story, 4)) await overlapCalls(story);
   },
 });

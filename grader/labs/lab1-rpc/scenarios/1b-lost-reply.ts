@@ -16,6 +16,13 @@ async function loseLongReplies(story: BankStory): Promise<void> {
   await call;
 }
 
+async function loseRefusal(story: BankStory): Promise<void> {
+  story.note('A call is for a method that the bank does not offer. Its first reply is lost.');
+  const memo = story.nextMemo();
+  story.nemesis.drop({ from: 'bank', where: story.matchCalls(memo), times: 1 });
+  await story.call('c1', 'closeAccount' as 'balance', { memo, account: 'alice' });
+}
+
 export default defineScenario({
   steps: ['B2'],
   points: 2,
@@ -39,5 +46,6 @@ export default defineScenario({
     story.witness('again', askedAgain.size === 3);
     nemesis.endAllFaults();
     if (isNthSeed(story, 2)) await loseLongReplies(story);
+    if (isNthSeed(story, 4)) await loseRefusal(story);
   },
 });

@@ -2,6 +2,7 @@ import { generateStorm, generateSwarm, type Plain } from '#harness';
 import {
   drawBadNetwork,
   defineScenario,
+  STRANGE,
   drawStrangeMessage,
   forgeStrangeExtras,
   harassCalls,
@@ -17,16 +18,6 @@ function withMoreInExtra(message: Plain): Plain | undefined {
   if (typeof extra !== 'object' || extra === null || Array.isArray(extra)) return undefined;
   return { ...(message as object), extra: { ...extra, 'x-route': ['north', 7] } };
 }
-
-/** Messages that other programs on the same network might send. */
-const STRANGE: readonly Plain[] = [
-  { kind: 'request', id: '?', method: 'closeAccount', args: null },
-  { kind: 'request', id: '', method: '', args: {}, extra: null },
-  // Looking up this ID in a plain object finds an inherited property.
-  { kind: 'request', id: 'constructor', method: 'balance', args: { memo: '?', account: 'alice' } },
-  { kind: 'note', extra: null },
-  { kind: 'note', extra: ['?'] },
-];
 
 const BUSY = 2500;
 

@@ -1,5 +1,5 @@
 import type { Millis, NodeId } from '#harness';
-import { isLongRun, defineScenario, type BankStory } from '#kit/lab1';
+import { isLongRun, defineScenario, executeOutOfOrder, type BankStory } from '#kit/lab1';
 
 const NODES = ['c1', 'c2', 'c3', 'c4'];
 /** The number of calls that each client completes per round while an older call stays pending. */
@@ -48,8 +48,7 @@ export default defineScenario({
       story.witness('copies', copy === 2 && ++copies === NODES.length);
       const others = answered.get(from) ?? 0;
       if (others < 50 || !open.includes(story.memoOf(message, from, node) ?? '')) return;
-      const all = [...answered.values()].reduce((sum, one) => sum + one, 0);
-      story.witness('old', all >= 256);
+      story.witness('old', [...answered.values()].reduce((sum, calls) => sum + calls, 0) >= 256);
     });
     const setOwnerRepeatedly = async (node: NodeId, times: number): Promise<void> => {
       for (let n = 1; n <= times; n++) {
@@ -87,5 +86,6 @@ export default defineScenario({
     story.note('A late duplicate of the first request arrives from each client.');
     for (const copy of kept) copy.release();
     await story.sleep(100);
+    if (!isLongRun(story)) await executeOutOfOrder(story);
   },
 });

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab1';
+import { defineScenario, sendStrangeMessages } from '#kit/lab1';
 
 /** Enough calls to exceed the memory limit if the server keeps all deposit IDs or read results. */
 const CALLS = 5600;
@@ -29,5 +29,6 @@ export default defineScenario({
     story.witness('many');
     copy.release();
     await story.sleep(100);
+    await sendStrangeMessages(story);
   },
 });

@@ -1,5 +1,6 @@
 import type { Millis } from '#harness';
-import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
+import { defineScenario, sendStrangeMessages, drawWrite, type BankStory } from '#kit/lab1';
+import { isNthSeed } from '#kit/wide';
 
 const INSTANTS = [
   'while it works on',
@@ -74,5 +75,6 @@ export default defineScenario({
       await call;
       await story.sleep(dice.between(20, 60));
     }
+    if (isNthSeed(story, 4)) await sendStrangeMessages(story);
   },
 });

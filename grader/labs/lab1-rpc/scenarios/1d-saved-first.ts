@@ -1,12 +1,37 @@
-import { defineScenario } from '#kit/lab1';
+import { defineScenario, type BankStory } from '#kit/lab1';
+import { isNthSeed } from '#kit/wide';
+
+async function intendDuringOutage(story: BankStory): Promise<void> {
+  story.note('A second client gets an intent for a branch that is down, and one for the bank.');
+  story.addNode('c2', { durable: true, reusesArgs: true });
+  story.world.declareCalm();
+  const intend = (name: string, to: string) =>
+    story.intend('c2', name, 'deposit', { account: 'bob', amount: 10 }, to);
+  // These names are valid, but trip up a client that uses a plain object as a map.
+  const waiting = 'constructor';
+  const finished = 'toString';
+  await intend(waiting, 'branch');
+  const outcomes = [story.outcome('c2', waiting), story.outcome('c2', waiting)];
+  await intend(finished, 'bank');
+  await story.outcome('c2', finished);
+
+  story.note('The application submits both intents again. Much later, the branch starts.');
+  await intend(waiting, 'branch');
+  await intend(finished, 'bank');
+  await story.sleep(300_000);
+  story.addBank({}, 'branch');
+  story.nemesis.endAllFaults();
+  await Promise.all([...outcomes, story.outcome('c2', finished)]);
+}
 
 export default defineScenario({
   steps: ['D1'],
   points: 2,
-  title: 'a client saves each intent before sending the first request for it.',
+  title: 'a client saves each intent before its first request, and then carries it out.',
   note: '05-exactly-once#intents',
   cites: 'Gray 1978',
   shape: 'story',
+  extraRules: ['keeps-trying', 'quiet-after-end'],
   witnesses: { together: 'two intents were accepted before the bank had executed either' },
   async run(story) {
     const { nemesis, dice } = story;
@@ -28,5 +53,6 @@ export default defineScenario({
     const last = story.nextMemo();
     await intend(last);
     await story.outcome('c1', `rent ${last}`);
+    if (isNthSeed(story, 2)) await intendDuringOutage(story);
   },
 });

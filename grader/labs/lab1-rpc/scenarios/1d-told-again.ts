@@ -10,6 +10,22 @@ async function makeManyIntents(story: BankStory): Promise<void> {
   });
 }
 
+async function keepRefusal(story: BankStory): Promise<void> {
+  story.note('The bank comes back and refuses an intent. Both nodes crash as that is reported.');
+  story.nemesis.endAllFaults();
+  const args = { memo: story.nextMemo(), account: 'alice' };
+  const intend = () => story.intend('c1', 'close', 'closeAccount' as 'balance', args);
+  await intend();
+  await story.outcome('c1', 'close');
+  story.nemesis.crash('bank');
+  story.nemesis.crash('c1', { for: 50 });
+  await story.sleep(51);
+
+  story.note('Only the client restarts. The application submits the same intent again.');
+  await intend();
+  await story.outcome('c1', 'close');
+}
+
 export default defineScenario({
   steps: ['D3'],
   points: 2,
@@ -37,5 +53,6 @@ export default defineScenario({
     await story.sleep(away + 1);
     await outcomes();
     story.witness('again');
+    if (isNthSeed(story, 4)) await keepRefusal(story);
   },
 });

@@ -118,6 +118,17 @@ async function batch(story: BankStory, { late = 0, length = 0 }: Batch): Promise
   await forget(memos.slice(0, late));
 }
 
+/** No crash follows, because a crash would stop a retry loop that the reply failed to stop. */
+async function forgetAndWait(story: BankStory): Promise<void> {
+  story.note('One more unfinished intent is forgotten, and the client stays up.');
+  const memo = story.nextMemo();
+  story.nemesis.cut('c1', 'bank');
+  await intend(story, memo);
+  await story.forget('c1', memo);
+  story.nemesis.endAllFaults();
+  await story.sleep(5000);
+}
+
 export default defineScenario({
   steps: ['D4'],
   points: 2,
@@ -164,5 +175,6 @@ export default defineScenario({
 
     story.note('Two large intents are forgotten while the bank cannot be reached.');
     await forgetBeforeExecution(story, story.nextMemo(), LENGTH);
+    if (!isLongRun(story)) await forgetAndWait(story);
   },
 });

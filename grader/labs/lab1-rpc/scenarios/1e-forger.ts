@@ -1,5 +1,5 @@
 import type { MessageId, NodeId, Plain } from '#harness';
-import { alterMessage, createKeyring, defineScenario, type BankStory } from '#kit/lab1';
+import { alterMessage, createKeyring, defineScenario, JUNK, type BankStory } from '#kit/lab1';
 import { isNthSeed } from '#kit/wide';
 
 const NODES = ['c1', 'c2'];
@@ -66,6 +66,16 @@ async function alterLongMessage(story: BankStory): Promise<void> {
   await story.call('c1', 'setOwner', args);
 }
 
+/** The altered call would add a ledger entry, so it shows even if the server caches reads. */
+async function alterMethod(story: BankStory): Promise<void> {
+  story.note("An attacker sends malformed datagrams, and changes only a request's method.");
+  for (const junk of JUNK) story.nemesis.forge('c1', 'bank', junk);
+  const args = { memo: story.nextMemo(), account: 'alice', amount: 10 };
+  const match = { kind: 'request', where: story.matchCalls(args.memo), times: 1 };
+  story.nemesis.tamper(match, (message) => ({ ...(message as object), method: 'deposit' }));
+  await story.call('c1', 'withdraw' as 'deposit', args);
+}
+
 export default defineScenario({
   steps: ['E1'],
   points: 6,
@@ -102,5 +112,6 @@ export default defineScenario({
     // owner name could be executed first, and the altered request would have no effect.
     copies.stop();
     if (isNthSeed(story, 2)) await alterLongMessage(story);
+    if (isNthSeed(story, 4)) await alterMethod(story);
   },
 });

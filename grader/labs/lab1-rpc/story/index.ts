@@ -20,6 +20,8 @@ export { recoverWithout } from './setup.ts';
 export { BankStory } from './bank-story.ts';
 export { startTraffic, type RunningTraffic, type TrafficOptions } from './traffic.ts';
 export { drawStrangeMessage, forgeStrangeExtras, JUNK } from './strange-messages.ts';
+export { sendStrangeMessages, STRANGE } from './strange-messages.ts';
+export { executeOutOfOrder } from './execute-out-of-order.ts';
 export { createCallDrawer, drawNames, drawWrite, isOffered, type DrawnCall } from './wide-calls.ts';
 export { harassCalls, widenWorkload } from './wide-runs.ts';
 export { alterMessage, createKeyring } from './alter-message.ts';

@@ -18,6 +18,23 @@ export const JUNK: readonly Plain[] = [
   { kind: 'note' },
 ];
 
+/** Messages that other programs on the same network might send. */
+export const STRANGE: readonly Plain[] = [
+  { kind: 'request', id: '?', method: 'closeAccount', args: null },
+  { kind: 'request', id: '', method: '', args: {}, extra: null },
+  // Looking up this ID in a plain object finds an inherited property.
+  { kind: 'request', id: 'constructor', method: 'balance', args: { memo: '?', account: 'alice' } },
+  { kind: 'note', extra: null },
+  { kind: 'note', extra: ['?'] },
+];
+
+/** Sends all the `STRANGE` messages to the bank. */
+export async function sendStrangeMessages(story: BankStory): Promise<void> {
+  story.note('Another program sends messages to the bank.');
+  for (const message of STRANGE) story.nemesis.forge('stranger', 'bank', message);
+  await story.sleep(100);
+}
+
 /** Returns a random request or note from another program. Executing it changes nothing. */
 export function drawStrangeMessage(dice: Dice): Plain {
   const extra = drawValue(dice);
