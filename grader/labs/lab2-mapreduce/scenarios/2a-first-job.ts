@@ -1,7 +1,10 @@
 import { defineScenario } from '#kit/lab2';
+import { isNthSeed } from '#kit/wide';
 
 /** The words are unique and already sorted, so step A1 doesn't need to group them. */
 const WORDS = 'ant bee cat dog eel fox gnu hen ibis jay kite lynx mole newt owl pig'.split(' ');
+/** Also unique and sorted, but with empty strings, capitals and spaces. */
+const PAIRS = ['=1', 'Ant=', 'BEE=2', 'Cat Dog=a b', 'eel =3', 'fox, gnu=0', 'hen=', 'iBis=4'];
 
 export default defineScenario({
   steps: ['A1'],
@@ -19,7 +22,9 @@ export default defineScenario({
       'file-1': WORDS.slice(first, second).join(' '),
       'file-2': WORDS.slice(second).join(' '),
     };
-    story.startJob({ inputs, reducers: 3 });
+    if (isNthSeed(story, 4))
+      story.startJob({ app: 'pairs', inputs: { 'file-0': PAIRS.join('\n') }, reducers: 5 });
+    else story.startJob({ inputs, reducers: 3 });
     story.nemesis.endAllFaults();
     story.witness('done', await story.untilDone());
   },

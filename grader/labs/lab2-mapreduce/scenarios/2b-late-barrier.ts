@@ -1,9 +1,13 @@
 import { defineScenario } from '#kit/lab2';
+import { isNthSeed } from '#kit/wide';
+
+/** Belongs to reduce task 4 of 12, so other tasks queue behind it if they are divided up front. */
+const LONG_KEY = 'a';
 
 export default defineScenario({
   steps: ['B2'],
   points: 2,
-  title: 'idle workers start reduce tasks as soon as the last map task ends.',
+  title: 'idle workers start reduce tasks promptly once the last map task has ended.',
   note: '09-mapreduce#the-barrier',
   shape: 'story',
   witnesses: { long: 'the last map task ran for two seconds after all the others had finished' },
@@ -11,6 +15,12 @@ export default defineScenario({
   options: { forgivesForm: true },
   async run(story) {
     const { dice } = story;
+    if (isNthSeed(story, 4)) {
+      story.note('One reduce task is long, so the other workers must take the rest.');
+      const keys = Array.from({ length: 36 }, (_, key) => `${key}=\n`);
+      const inputs = { 'file-0': keys.join(''), 'file-1': `${LONG_KEY}=\n`.repeat(500) };
+      return story.startJob({ app: 'pairs', inputs, reducers: 12, workers: 3 });
+    }
     const short = Array.from({ length: 19 }, () => dice.integer(150, 250));
     const lengths = dice.shuffled([dice.integer(5500, 9000), ...short]);
     story.startJob({ app: 'invertedIndex', lengths, reducers: 12, workers: 4 });

@@ -10,7 +10,7 @@ export default defineScenario({
   note: '07-scaling#amdahls-law',
   shape: 'story',
   witnesses: { done: 'the job finished' },
-  extraRules: ['keeps-workers-busy', 'parallel-speed'],
+  extraRules: ['few-reruns', 'keeps-workers-busy', 'parallel-speed'],
   // 2a-any-text already tests the sort order of edge-case keys.
   ignoredRules: ['sorted-by-key'],
   options: { forgivesForm: true },

@@ -1,10 +1,23 @@
-import { defineScenario, finishWithoutRescue } from '#kit/lab2';
+import { defineScenario, finishWithoutRescue, type MapReduceStory } from '#kit/lab2';
 import { isNthSeed } from '#kit/wide';
+
+/** Crashes a reducing worker that has run no map task, because lost output belongs to step C2. */
+async function crashDuringReduce(story: MapReduceStory): Promise<void> {
+  let victim: string | undefined;
+  story.onProbe('reduce', ({ node }) => {
+    if (story.mapRuns.every((run) => run.node !== node)) victim ??= node;
+  });
+  const lines = Array.from({ length: 12 }, (_, key) => `${key}=\n`.repeat(20));
+  story.startJob({ app: 'pairs', inputs: { 'file-0': lines.join('') }, reducers: 4, workers: 4 });
+  await story.untilOrDone(() => victim !== undefined);
+  if (victim !== undefined) story.nemesis.crash(victim);
+  await finishWithoutRescue(story);
+}
 
 export default defineScenario({
   steps: ['C1'],
   points: 4,
-  title: 'map tasks are rerun sparingly, but always if their worker crashes.',
+  title: 'map tasks are rerun sparingly, but any task is rerun if its worker crashes.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
   witnesses: { within: 'a worker crashed during its first map task' },
@@ -16,6 +29,7 @@ export default defineScenario({
       story.note('No worker crashes, but one is busy with a map task for four seconds.');
       return story.startJob({ app: 'grep', lengths: [8000, 100], workers: 4 });
     }
+    if (isNthSeed(story, 4)) return crashDuringReduce(story);
     const lengths = Array.from({ length: 9 }, () => dice.integer(80, 200));
     story.startJob({ lengths, reducers: story.vary('reduce tasks', [2, 1, 3]), workers: 3 });
     const victim = dice.pick(story.workers);

@@ -25,6 +25,10 @@ export default defineScenario({
     const fault = nemesis.beginFault({ kind: 'slow-node', node: slow, factor: 50 });
     story.world.declareCalm();
     await story.untilOrDone(() => story.mappedInputs.size === lengths.length);
+    // Stay slow until reducing starts, to catch a barrier that waits for the slower copy.
+    let isReducing = false;
+    story.onProbe('reduce', () => void (isReducing = true));
+    await story.untilOrDone(() => isReducing);
     fault.end();
     await finishWithoutRescue(story);
   },

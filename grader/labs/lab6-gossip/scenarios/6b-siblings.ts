@@ -34,6 +34,8 @@ export default defineScenario({
     await story.readEverywhere();
     await healAndConverge(story);
     await endOneOfTwins(story, 'put');
+    if (isNthSeed(story, 3))
+      for (const text of ['', 'constructor', '__proto__']) await story.put(a, text, text);
     if (!isNthSeed(story, 2)) return;
     // These puts collide in pairs if a program concatenates key and value.
     for (const pair of splitTexts().flat()) await story.put(a, ...pair);

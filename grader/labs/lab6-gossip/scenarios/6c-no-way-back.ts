@@ -1,4 +1,21 @@
-import { defineScenario, setUpReplicas } from '#kit/lab6';
+import { defineScenario, setUpReplicas, type GossipStory } from '#kit/lab6';
+import { isNthSeed } from '#kit/wide';
+
+/** A session reads, writes, and moves to a replica that may have received only its write. */
+async function followOwnWrite(story: GossipStory): Promise<void> {
+  const [a, b, c] = await setUpReplicas(story, { replicas: 3, allowsBacklog: false });
+  story.partition([a], [c]);
+  const cut = story.partition([b], [c]);
+  await story.add(a, 'basket', 'tea');
+  await story.untilShown(b, 'basket', 'tea');
+  await story.read(b, 'basket', 'alice');
+  // Keep c from requesting the add that it has missed.
+  story.nemesis.cutOneWay(c, b);
+  cut.end();
+  await story.add(b, 'wishes', 'jam', 'alice');
+  await story.sleep(1000);
+  await story.read(c, 'basket', 'alice');
+}
 
 export default defineScenario({
   steps: ['C1'],
@@ -8,6 +25,7 @@ export default defineScenario({
   shape: 'story',
   witnesses: { stale: 'a session moved to a replica that still showed a removed item' },
   async run(story) {
+    if (isNthSeed(story, 4)) return followOwnWrite(story);
     const [a, b, c] = await setUpReplicas(story);
     await story.add(a, 'basket', 'tea');
     await story.untilShownEverywhere('basket', 'tea');

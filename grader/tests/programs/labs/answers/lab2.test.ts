@@ -1,3 +1,31 @@
 import { testAnswers } from './shared-tests.ts';
 
-testAnswers('lab2');
+testAnswers('lab2', [
+  { step: 'A1', mistake: 'drops empty values', from: 'lists[job', to: 'if (value) $&' },
+  {
+    step: 'B1',
+    mistake: 'runs a map task three times',
+    from: 'task.completedBy = worker',
+    to: 'if (task.index !== 1 || (task.runs = (task.runs ?? 0) + 1) === 3) $&',
+  },
+  {
+    step: 'B2',
+    mistake: 'divides the reduce tasks up front',
+    from: /chooseTask\(\);([^]*)await Promise.all/,
+    to: `mayReduce()
+      ? this.reduces.find((task, i) => isWaiting(task) && this.ids[i % this.ids.length] === worker)
+      : this.chooseTask(); $1 scheduler.ids = workers; await Promise.all`,
+  },
+  {
+    step: 'C1',
+    mistake: 'reassigns only map tasks',
+    from: '< SILENCE',
+    to: '$& || this.mayReduce()',
+  },
+  {
+    step: 'D1',
+    mistake: 'waits for the slower copy',
+    from: 'this.maps.every(isCompleted)',
+    to: '$& && this.maps.every((task) => task.runners === 0)',
+  },
+]);

@@ -1,3 +1,24 @@
 import { testAnswers } from './shared-tests.ts';
 
-testAnswers('lab6');
+const PLAIN_OBJECT = '{ get(key) { return this[key]; }, set(key, value) { this[key] = value; } }';
+
+testAnswers('lab6', [
+  {
+    step: 'B1',
+    mistake: 'keeps sums in a plain object',
+    from: 'new Map<Key, number>()',
+    to: PLAIN_OBJECT,
+  },
+  {
+    step: 'B2',
+    mistake: 'hides an empty value',
+    from: '!isSuperseded(put)',
+    to: 'put.value && $&',
+  },
+  {
+    step: 'C1',
+    mistake: "a write's token forgets what the session has read",
+    from: '{ token: log.vector }',
+    to: '{ token: log.vector.map((count, origin) => (origin === write.origin ? count : 0)) }',
+  },
+]);
