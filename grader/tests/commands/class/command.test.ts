@@ -162,8 +162,10 @@ test('a missing file loses points only in the scenarios that need it', async () 
 test('class similar detects a disguised copy', async () => {
   const top = makeClass({ ada: unchanged, eve: renamed });
   const { lines } = await run('similar', path.join(top, 'submissions'), '--only', '1b-ghost');
+  // A single scenario isn't enough to tell the worked answers from the solution.
   expect(lines).toContain(
-    'the solution, ada and eve: each pair below sends the same messages in 100% of the scenarios',
+    'the solution, ada, eve and the worked answers: each pair below sends the same messages in ' +
+      '100% of the scenarios',
   );
 });
 
