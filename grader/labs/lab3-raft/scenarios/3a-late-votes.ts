@@ -1,4 +1,10 @@
-import { defineScenario, PuppetVoter } from '#kit/lab3';
+import { defineScenario, parseReply, PuppetVoter } from '#kit/lab3';
+
+/**
+ * A candidate sees an old vote only if its election timer expires before the call times out. With
+ * the recommended timeouts, that happens in about one election in five.
+ */
+const MAX_ELECTIONS = 20;
 
 export default defineScenario({
   steps: ['A3'],
@@ -19,19 +25,26 @@ export default defineScenario({
     const [first] = puppets;
     const asked = () =>
       first?.receivedRequests.filter(({ method }) => method === 'RequestVote') ?? [];
+    const lastTerm = () => asked().at(-1)?.args.term ?? 0;
+    let seenVotes = 0;
+    story.on('deliver', ({ message, late }) => {
+      if (!late && parseReply(message)?.method === 'RequestVote') seenVotes++;
+    });
 
     story.note('n1 requests votes, and the replies are delayed.');
     await story.until(() => asked().length > 0, 2000);
-    const term = asked()[0]?.args.term ?? 0;
-    const newer = () => asked().some(({ args }) => args.term > term);
-    story.witness('late', await story.until(newer, 2000));
-    await story.sleep(dice.between(5, 100));
-
-    story.note('n1 has started a new election. Now the votes from the first election arrive.');
-    for (const puppet of puppets)
-      for (const { method, args, call } of puppet.receivedRequests)
-        if (method === 'RequestVote' && args.term === term)
-          puppet.reply('n1', 'RequestVote', call, { term, voteGranted: true });
+    for (let round = 0; round < MAX_ELECTIONS && seenVotes < ids.length; round++) {
+      const term = lastTerm();
+      if (!(await story.until(() => lastTerm() > term, 2000))) break;
+      story.witness('late');
+      story.note(`n1 has started a new election. Now the votes from term ${term} arrive.`);
+      seenVotes = 0;
+      for (const puppet of puppets)
+        for (const { method, args, call } of puppet.receivedRequests)
+          if (method === 'RequestVote' && args.term === term)
+            puppet.reply('n1', 'RequestVote', call, { term, voteGranted: true });
+      await story.sleep(10);
+    }
     await story.sleep(100);
 
     story.note('From now on, the other servers reply normally.');

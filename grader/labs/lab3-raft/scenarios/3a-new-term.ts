@@ -30,6 +30,8 @@ export default defineScenario({
       if (oldTerm === 0) continue;
       const old = await story.puppet(other).requestVote('n1', { term: oldTerm });
       story.witness('old', old !== undefined);
+      // Only the term rules out this request, because its sender has n1's current vote.
+      await story.puppet(candidate).requestVote('n1', { term: oldTerm });
     }
     story.witness('voted', votes === 6, `n1 was asked in 6 terms, and voted in ${votes}`);
   },

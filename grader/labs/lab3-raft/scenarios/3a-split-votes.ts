@@ -11,6 +11,7 @@ export default defineScenario({
   cites: 'Raft §5.2, §9.3',
   shape: 'story',
   network: { latency: LATENCY, loss: 0, duplication: 0 },
+  extraRules: ['sends-heartbeats'],
   witnesses: {
     first: 'servers that started at the same instant elected a leader',
     second: 'servers that received the last heartbeat at the same instant elected a new leader',

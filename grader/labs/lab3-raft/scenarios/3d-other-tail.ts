@@ -1,4 +1,5 @@
 import { reachAgreement, lastIndexOnDisk, defineScenario } from '#kit/lab3';
+import { seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['D1', 'D2'],
@@ -17,10 +18,12 @@ export default defineScenario({
     const ids = story.startServers(3, { ballast: 20_000 });
     for (let n = dice.integer(5, 9); n > 0; n--) await reachAgreement(story);
     await story.sleep(120);
-    story.note('All servers snapshot their entire logs, and a different server becomes leader.');
+    story.note('All servers snapshot their entire logs.');
     for (const id of ids) await story.takeSnapshot(id);
     const covered = lastIndexOnDisk(story, 'n1');
-    const old = dice.pick(story.otherServers((await story.waitForLeader()) ?? 'n1'));
+    const first = (await story.waitForLeader()) ?? 'n1';
+    // If the leader stays, the conflicting entries have the same term as the snapshot.
+    const old = seedNumber(story) % 4 === 0 ? first : dice.pick(story.otherServers(first));
     await story.makeLeader(old);
 
     story.note(`${old} is cut off, and accepts commands that reach no other server.`);

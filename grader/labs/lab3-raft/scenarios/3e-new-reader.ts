@@ -50,6 +50,8 @@ export default defineScenario({
     const last = await story.proposeToLeader();
     await story.until(() => last !== undefined && story.isApplied(last.index), 1000);
     if (last) await readFrom(story, last.leader);
+    story.note("Another read begins while the followers lack the leader's last entry.");
+    if (last && (await story.propose(last.leader))) void readFrom(story, last.leader);
     await story.sleep(1000);
     if (seedNumber(story) % 2 === 0) {
       story.note('From now on, a round trip takes almost 100 ms.');
