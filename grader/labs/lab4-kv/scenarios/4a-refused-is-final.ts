@@ -31,6 +31,10 @@ export default defineScenario({
     await story.askAppend('c2', next);
     story.witness('later', story.lastApplied(next) > before + 1);
     cut.end();
+    // Before step A3, n1 replies only once it applies its entry. If its return causes an election,
+    // that can take another write.
+    if (!(await story.until(() => story.lastApplied('n1') > before, 300)))
+      await story.askAppend('c2', (await story.waitForLeader()) ?? next);
     await waiting;
   },
 });

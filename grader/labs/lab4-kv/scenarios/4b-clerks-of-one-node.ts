@@ -1,4 +1,4 @@
-import { defineScenario, matchClientReplies, varyClusterSize } from '#kit/lab4';
+import { defineScenario, matchClientReplies, varyClusterSize, type KvStory } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['B2'],
@@ -31,5 +31,20 @@ export default defineScenario({
     await story.put('c2', { within: 400 });
     lostReplies.lift();
     await story.put('c2');
+    if (story.serverIds.length > 2) await retryAfterUnknown(story);
   },
 });
+
+/** Has a deposed leader reply `unknown` to c2, whose retry must keep its sequence number. */
+async function retryAfterUnknown(story: KvStory): Promise<void> {
+  const old = await story.waitForLeader();
+  if (old === undefined) return;
+  const others = story.otherServers(old);
+  const cut = story.nemesis.beginFault({ kind: 'halves', groups: [[old], others] });
+  await story.waitForLeader({ among: others, above: story.leaderTerm() });
+  // Use a cas that fails, because before step B3 a retried write may be executed twice.
+  const call = story.cas('c2', 'other');
+  await story.sleep(20);
+  cut.end();
+  await call;
+}

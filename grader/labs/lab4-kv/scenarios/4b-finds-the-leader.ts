@@ -14,7 +14,9 @@ export default defineScenario({
     story.startClients(['c1']);
     const first = await story.waitForLeader();
     if (first === undefined) return;
-    for (let i = 0; i < 4; i++) await story.append('c1');
+    // The first append returns the empty string, which the clerk must pass on unchanged.
+    await story.put('c1', {}, '');
+    for (let i = 0; i < 3; i++) await story.append('c1');
     const second = await readWhileDeposed(story, first);
     if (second === undefined) return;
     await story.append('c1');

@@ -1,10 +1,16 @@
 import {
   defineScenario,
   matchClientReplies,
+  matchClientRequests,
   pickOperation,
+  sendCrowd,
   useSessionsAlone,
   varyClusterSize,
 } from '#kit/lab4';
+import { isNthSeed, seedNumber } from '#kit/wide';
+
+/** Together with c1 and c2, these clerks have as many sessions as a server must keep. */
+const CLERKS = 18;
 
 export default defineScenario({
   steps: ['B3'],
@@ -20,6 +26,12 @@ export default defineScenario({
     story.startClients(['c1', 'c2']);
     await story.waitForLeader();
     await story.append('c1');
+    if (seedNumber(story) % 2 === 0) {
+      // No server sees this call, so c1's sequence numbers have a gap.
+      const lostRequests = story.nemesis.drop(matchClientRequests({ from: 'c1' }));
+      await story.put('c1', { within: 200 });
+      lostRequests.lift();
+    }
     await story.put('c2', {}, '');
     const loss = story.nemesis.drop(
       matchClientReplies({ to: 'c1', where: ({ status }) => status === 'ok' }),
@@ -28,6 +40,12 @@ export default defineScenario({
     await story.waitForProgress(() => loss.count > 0);
     story.witness('lost', loss.count > 0);
     await story.append('c2');
+    if (isNthSeed(story, 7)) {
+      // c1's session must survive other clerks' calls, and a request without a session.
+      story.startClients(['c3'], CLERKS);
+      await sendCrowd(story, 'c3', { clerks: CLERKS });
+      await story.askGet('c2', story.leader() ?? 'n1');
+    }
     loss.lift();
     await repeated;
   },

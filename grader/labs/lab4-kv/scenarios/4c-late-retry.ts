@@ -2,9 +2,14 @@ import {
   defineScenario,
   matchClientReplies,
   pickOperation,
+  sendCrowd,
   varyClusterSize,
   writeUntilSnapshot,
 } from '#kit/lab4';
+import { isNthSeed } from '#kit/wide';
+
+/** Together with c1 to c4, these clerks have as many sessions as a server must keep. */
+const CLERKS = 16;
 
 export default defineScenario({
   steps: ['C2'],
@@ -18,15 +23,20 @@ export default defineScenario({
     const servers = story.startServers(varyClusterSize(story));
     story.startClients(['c1', 'c2', 'c3', 'c4']);
     await story.waitForLeader();
-    // The next call's saved result will be the empty string, which must not be confused with null.
-    await story.put('c1', {}, '');
+    // The next call's saved result will be the empty string or null, which must not be confused.
+    const current = isNthSeed(story, 6) ? null : '';
+    await story.put('c1', {}, current);
     const lostReplies = nemesis.drop(
       matchClientReplies({ to: 'c1', where: ({ status }) => status === 'ok' }),
     );
-    const repeated = story.call('c1', pickOperation(story, ''));
+    const repeated = story.call('c1', pickOperation(story, current));
     await story.waitForProgress(() => lostReplies.count > 0);
     // Isolate c1, so that none of its retries enters the log after the snapshot.
     const mute = nemesis.isolate('c1');
+    if (isNthSeed(story, 7)) {
+      story.startClients(['c5'], CLERKS);
+      await sendCrowd(story, 'c5', { clerks: CLERKS });
+    }
     await writeUntilSnapshot(story, servers, () => Promise.all([story.put('c2'), story.put('c3')]));
     // Open a session that isn't in the snapshots saved so far.
     await story.append('c4', { key: 'y' });

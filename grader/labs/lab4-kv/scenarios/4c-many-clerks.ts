@@ -1,4 +1,10 @@
-import { defineScenario, useSessionsAlone, varyClusterSize, type KvStory } from '#kit/lab4';
+import {
+  defineScenario,
+  matchClientRequests,
+  useSessionsAlone,
+  varyClusterSize,
+  type KvStory,
+} from '#kit/lab4';
 import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
 
 const CLERKS = 46;
@@ -20,6 +26,18 @@ async function registerInVain(story: KvStory): Promise<void> {
     where: (message) => (message as { reply?: { status?: string } }).reply?.status === 'ok',
   });
   await repeatInBatches(CLERKS, CLERKS, (clerk) => story.get('c1', { clerk, within: 4500 }));
+  lost.lift();
+}
+
+/** Delays a registration and drops the request after it. One deadline must cover both. */
+async function registerLate(story: KvStory): Promise<void> {
+  story.startClients(['c3']);
+  const lost = story.nemesis.drop(matchClientRequests({ from: 'c3' }));
+  const mute = story.nemesis.isolate('c3');
+  const call = story.put('c3', { within: 1500 });
+  await story.sleep(500);
+  mute.end();
+  await call;
   lost.lift();
 }
 
@@ -45,5 +63,6 @@ export default defineScenario({
     story.witness('all');
     if (isNthSeed(story, 2)) await registerHundreds(story);
     if (isNthSeed(story, 4)) await registerInVain(story);
+    if (isNthSeed(story, 5)) await registerLate(story);
   },
 });

@@ -1,5 +1,5 @@
 import { matchRequests } from '#kit/lab3';
-import { defineScenario } from '#kit/lab4';
+import { defineScenario, type KvStory } from '#kit/lab4';
 import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
 
 export default defineScenario({
@@ -40,8 +40,31 @@ export default defineScenario({
     for (const server of servers) await story.askGet('c1', server);
     if (isNthSeed(story, 2))
       await repeatInBatches(OVER_256, OVER_256, () => story.askGet('c1', 'n2', 3000));
+    if (isNthSeed(story, 3)) await readWithFollowerDown(story);
+    if (isNthSeed(story, 4)) return readInMinority(story);
     // With the leader down, no read index is available. The server must still reply.
     story.crash(story.leader() ?? 'n1');
     await story.askGet('c1', story.serversUp()[0] ?? 'n2', 4000);
   },
 });
+
+/** A follower needs only the leader's reply, so a crashed server must not make its read fail. */
+async function readWithFollowerDown(story: KvStory): Promise<void> {
+  const [down = 'n2', reader = 'n3'] = story.followers();
+  story.crash(down);
+  // A server may reply `unknown` until the leader has led for 500 ms since the last fault.
+  await story.sleep(700);
+  await story.askGet('c1', reader);
+  story.restart(down);
+}
+
+/** Reads from a follower that can reach only a deposed leader, which must not give it an index. */
+async function readInMinority(story: KvStory): Promise<void> {
+  const old = story.leader() ?? 'n1';
+  const [reader = 'n2', ...majority] = story.otherServers(old);
+  story.nemesis.beginFault({ kind: 'halves', groups: [[old, reader], majority] });
+  const next = await story.waitForLeader({ among: majority, above: story.leaderTerm() });
+  if (next === undefined) return;
+  await story.askPut('c1', next);
+  await story.askGet('c2', reader);
+}

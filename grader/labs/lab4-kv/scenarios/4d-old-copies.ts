@@ -3,6 +3,7 @@ import {
   CROWD,
   defineScenario,
   drawStoreKeys,
+  matchClientRequests,
   OperationDice,
   sendCrowd,
   type KvStory,
@@ -61,7 +62,12 @@ export default defineScenario({
       await sendCrowd(story, 'c4', { key: 'crowd' });
       await Promise.all(CLIENTS.map((client) => story.put(client, { key: 'crowd' })));
     }
-    for (let i = 0; i < 2; i++) await readAll(CLIENTS, key, 1300);
+    await readAll(CLIENTS, key, 1300);
+    // A clerk may register before a session read, so this time, let registrations through.
+    const match = matchClientRequests({ to: ['n1', 'n2'] });
+    const block = nemesis.beginFault({ kind: 'block', match });
+    await Promise.all(CLIENTS.map((id) => story.get(id, { key, read: 'session', within: 1300 })));
+    block.end();
   },
 });
 

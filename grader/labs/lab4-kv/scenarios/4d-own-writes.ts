@@ -1,4 +1,5 @@
-import { defineScenario, type StoryCall } from '#kit/lab4';
+import type { NodeId } from '#harness';
+import { defineScenario, type KvStory, type StoryCall } from '#kit/lab4';
 import { isNthSeed } from '#kit/wide';
 
 /** Long enough to ask each server, even for a clerk that waits 2 seconds for each reply. */
@@ -22,12 +23,6 @@ export default defineScenario({
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;
     const others = ['n1', 'n2'] as const;
-    const readAtN3 = async (options: StoryCall = SESSION_READ): Promise<boolean> => {
-      const cut = nemesis.beginFault({ kind: 'halves', groups: [['c1'], others] });
-      const { status } = await story.get('c1', options);
-      cut.end();
-      return status === 'ok';
-    };
     const catchUp = async (): Promise<void> => {
       await story.put('c2');
       await story.until(() => story.isApplied(story.lastApplied('n1')), 1000);
@@ -38,18 +33,32 @@ export default defineScenario({
     await catchUp();
     const away = nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
     await story.put('c2');
-    story.witness('minority', await readAtN3());
+    story.witness('minority', await readAt(story, 'n3'));
     // An ordinary read needs a majority, so n3 can't answer it.
-    await readAtN3({ within: 500 });
+    await readAt(story, 'n3', { within: 500 });
     // c1 reads a value that n3 doesn't have.
-    await story.get('c1');
+    await (isNthSeed(story, 3) ? readAt(story, 'n1') : story.get('c1'));
     story.witness('behind', story.lastApplied('n3') < story.lastApplied('n1'));
-    await readAtN3();
+    await readAt(story, 'n3');
     away.end();
     await catchUp();
     // Repeat the test with a value that c1 has written itself.
     nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
     await story.put('c1');
-    await readAtN3();
+    await readAt(story, 'n3');
+    if (!isNthSeed(story, 4)) return;
+    // A leader needs no majority for a session read either.
+    const leader = story.leader() ?? 'n1';
+    nemesis.beginFault({ kind: 'halves', groups: [[leader], story.otherServers(leader)] });
+    await readAt(story, leader);
   },
 });
+
+/** Has c1 read while it can reach only `server`. Returns whether the read succeeded. */
+async function readAt(story: KvStory, server: NodeId, options = SESSION_READ): Promise<boolean> {
+  const groups = [['c1'], story.otherServers(server)] as const;
+  const cut = story.nemesis.beginFault({ kind: 'halves', groups });
+  const { status } = await story.get('c1', options);
+  cut.end();
+  return status === 'ok';
+}

@@ -1,3 +1,92 @@
 import { testAnswers } from './shared-tests.ts';
 
-testAnswers('lab4');
+testAnswers('lab4', [
+  { step: 'A3', mistake: 'polls every 3 seconds', from: 'Millis = 50', to: 'Millis = 3000' },
+  {
+    step: 'B1',
+    mistake: 'returns null for an empty string',
+    from: 'answer: reply.answer',
+    to: '$& || null',
+  },
+  {
+    step: 'B2',
+    mistake: 'sends a cas without a session',
+    from: '{ operation, session }',
+    to: "operation.op === 'cas' ? { operation } : $&",
+  },
+  {
+    step: 'B2',
+    mistake: 'takes a new number after unknown',
+    from: 'this.target = (',
+    to: "if (reply?.status === 'unknown') request.session.sequenceNum = ++this.sequenceNum; $&",
+  },
+  {
+    step: 'B3',
+    mistake: 'counts calls instead of storing their numbers',
+    from: 'sequenceNum, answer }]',
+    to: 'sequenceNum: (last?.sequenceNum ?? 0) + 1, answer }]',
+  },
+  {
+    step: 'B3',
+    mistake: 'loses the sessions in a request without one',
+    from: '{ ...state, data }',
+    to: '{ sessions: [], data }',
+  },
+  {
+    step: 'B3',
+    mistake: 'keeps only 19 sessions',
+    from: 'sequenceNum, answer }]',
+    to: '$&.slice(-19)',
+  },
+  {
+    step: 'C2',
+    mistake: 'restores a null result as an empty string',
+    from: 'this.state = data;',
+    to: `const sessions = data.sessions.map((call) => ({ ...call, answer: call.answer ?? '' }));
+      this.state = { ...data, sessions };`,
+  },
+  {
+    step: 'C2',
+    mistake: 'saves only 10 sessions',
+    from: 'return this.state;',
+    to: 'return { ...this.state, sessions: this.state.sessions.slice(-10) };',
+  },
+  {
+    step: 'C3',
+    mistake: 'restarts the deadline after registering',
+    from: 'reply = await this.retry(deadline',
+    to: 'reply = await this.retry(this.env.now() + within',
+  },
+  {
+    step: 'D2',
+    mistake: 'gives up if any peer is down',
+    from: 'await Promise.all(this.peers.map(ask));',
+    to: `const replies = await Promise.all(
+        this.peers.map((peer) => this.env.rpc.call(peer, 'ReadIndex', {}, { timeout: 700 })));
+      if (replies.every(Boolean)) first.resolve(replies.find(({ index }) => index)?.index);`,
+  },
+  {
+    step: 'D2',
+    mistake: 'hands out an unconfirmed read index',
+    from: '(await this.askRaft()) ?? null',
+    to: 'this.replica.raft.status().isLeader ? this.replica.lastApplied : null',
+  },
+  {
+    step: 'D3',
+    mistake: 'forgets what a session read returned',
+    from: 'this.seen = Math.max(',
+    to: 'if (!read) $&',
+  },
+  {
+    step: 'D3',
+    mistake: 'forgets its index when it registers again',
+    from: 'this.sequenceNum = 0;',
+    to: '$& this.seen = 0;',
+  },
+  {
+    step: 'D3',
+    mistake: 'asks Raft before every session read',
+    from: 'if (this.replica.lastApplied >= seen)',
+    to: 'await this.askRaft(); $&',
+  },
+]);
