@@ -7,8 +7,9 @@ import { carries, KEY, type Stage } from '../stage.ts';
 /**
  * Starts two writes, on two overlapping majorities, and holds back their messages. The older
  * write's messages are released first.
+ * @param meanwhile runs while both writes are stalled
  */
-export async function overtakeWrite(stage: Stage): Promise<void> {
+export async function overtakeWrite(stage: Stage, meanwhile?: () => Promise<void>): Promise<void> {
   const { story, client, cast, majority } = stage;
   const sides = [cast.slice(0, majority), cast.slice(-majority).toReversed()];
   const stalled = [];
@@ -26,6 +27,7 @@ export async function overtakeWrite(stage: Stage): Promise<void> {
     await stage.untilIntercepted(held);
   }
   await stage.restart(cast.slice(-majority, majority));
+  if (meanwhile) await meanwhile();
   for (const { side, held, call } of stalled) {
     stage.letTalk(side);
     held.lift();
@@ -33,6 +35,22 @@ export async function overtakeWrite(stage: Stage): Promise<void> {
     await story.waitFor(call, 150);
   }
 }
+
+/**
+ * Like `overtakeWrite`, but pauses both writers while half a minute passes on the other servers'
+ * clocks. Those servers must still keep their promises afterward.
+ */
+export const overtakePausedWrite = (stage: Stage): Promise<void> =>
+  overtakeWrite(stage, async () => {
+    const { story, cast } = stage;
+    const faults = cast.map((node) =>
+      node === cast[0] || node === cast.at(-1)
+        ? story.nemesis.pause(node)
+        : story.nemesis.beginFault({ kind: 'skew', node, rate: 10 }),
+    );
+    await story.sleep(3000);
+    for (const fault of faults) fault.end();
+  });
 
 /**
  * Starts two concurrent writes on one or two servers, and delays their messages so that the two
