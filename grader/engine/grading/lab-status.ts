@@ -166,6 +166,18 @@ export function computeLabStatus(history: GradingHistory): LabStatus {
   return { steps, startedParts, requiredParts, next, isComplete };
 }
 
+/**
+ * Whether the next step may be done already: the last grading run skipped it, its part is started,
+ * and the current code passes a later step.
+ */
+export function mayOnlyNeedRegrading({ next, steps, startedParts }: LabStatus): boolean {
+  if (!next || next.lastResult || next.unclaimed || !startedParts.includes(next.part)) return false;
+  return steps.some(
+    ({ id, part, state }) =>
+      id > next.id && state === 'complete' && (!part.independent || part === next.part),
+  );
+}
+
 /** Returns the first lab that has work left, starting at `current` and wrapping around. */
 export function findUnfinishedLab<T extends { readonly status: LabStatus }>(
   labs: readonly T[],

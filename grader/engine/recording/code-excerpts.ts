@@ -100,7 +100,8 @@ function findWriter(recording: Recording, thrower: Turn, { frames }: CodeExcerpt
 /**
  * Yields code excerpts for the turns related to a violation, most relevant first. A function is
  * repeated only if it ran a line that hasn't been shown yet. Code from earlier labs comes last,
- * unless it threw an exception or broke the rule.
+ * unless it threw an exception or broke the rule. For a safety violation in the graded lab, that
+ * code is left out, unless there is no other code to show.
  * @param repeatsCited whether to include a cited turn even if all of its lines were already shown
  */
 export function* generateExcerpts(
@@ -114,7 +115,9 @@ export function* generateExcerpts(
   const isInLab = (run: FunctionRun): boolean =>
     !recording.functions[run.funcIndex]?.isInDependency;
   const related = relateTurns(recording, violation);
-  for (const isLastPass of [false, true])
+  const isSafetyViolation = !recording.isStuck && !recording.turns.some(findThrow);
+  for (const isLastPass of [false, true]) {
+    if (isLastPass && isSafetyViolation && seen.size > 0) return;
     for (const [turn, relation] of related) {
       const all = listFunctionRuns(recording, turn, findCited(turn, violation)).filter(
         (run) => isLastPass || recording.blamesDependency || isInLab(run) || findThrow(turn),
@@ -128,6 +131,7 @@ export function* generateExcerpts(
       yield { ...excerpt, isRepeated };
       if (excerpt.frames.length > 0) yield* findWriter(recording, turn, excerpt);
     }
+  }
 }
 
 /** Selects the excerpts for a report: only code that the recording links to the violation. */

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { describeBlame } from '../../../formats/text/blame.ts';
+import { findBlame } from '../../../formats/text/blame.ts';
 import { requestedBase } from '../../../cli/args/typed-path.ts';
 import { bundleSubmission, BundleError } from '../../../engine/loader/bundle-submission.ts';
 import { chooseComparedSeeds } from '../../../engine/run/compare-with-reference.ts';
@@ -88,11 +88,11 @@ test("breaking a dependency's rule is blamed on that lab", async () => {
   const [row] = rows as [GradedScenario];
   expect(row.failure?.dependencies?.reference).toEqual({ asked: 3, passed: 3 });
   const rule = { id: row.failure?.violation?.rule, lab: 'lab3' } as Rule;
-  expect(describeBlame(row, rule)).toBe(
+  expect(findBlame(row, [rule])?.text).toBe(
     'The bug is in your Lab 3, not in your Lab 4: it breaks a rule of Lab 3. ' +
       'Continue with: npm run grade lab3',
   );
-  expect(describeBlame(row, undefined)).toMatch(
+  expect(findBlame(row, [])?.text).toMatch(
     /^This fails only on your Lab 3: all 3 seeds pass on the reference Lab 3\./,
   );
 });
@@ -103,7 +103,7 @@ test("a failure that also occurs on the reference isn't blamed on the dependency
   const [row] = rows as [GradedScenario];
   expect(row.failure?.dependencies?.reference?.passed).toBe(0);
   const rule = { id: row.failure?.violation?.rule, lab: 'lab3' } as Rule;
-  expect(describeBlame(row, rule)).toBeUndefined();
+  expect(findBlame(row, [rule])).toBeUndefined();
 });
 
 test("a part without dependencies isn't rerun on the reference", async () => {

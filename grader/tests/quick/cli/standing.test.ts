@@ -83,7 +83,8 @@ function keepInMemory(): void {
 const readStep = (lines: readonly string[]): string | undefined =>
   /\b([A-E]\d) (?!✓|old)/.exec(lines.join())?.[1];
 
-async function askAllPlaces(grades: readonly Graded[]): Promise<Record<string, unknown>> {
+/** Returns the last run's closing lines and editor result, and the saved progress. */
+async function gradeInOrder(grades: readonly Graded[]) {
   keepInMemory();
   let said: string[] = [];
   let page: PageResult | undefined;
@@ -113,15 +114,19 @@ async function askAllPlaces(grades: readonly Graded[]): Promise<Record<string, u
   }
   const progress = readProgress();
   const taken = progress.labs.filter(({ isTaken }) => isTaken);
+  const summary = progressLines(taken, progress.current?.lab, style).join(' ');
+  return { said, page, progress, summary };
+}
+
+async function askAllPlaces(grades: readonly Graded[]): Promise<Record<string, unknown>> {
+  const { said, page, progress, summary } = await gradeInOrder(grades);
   const { text } = (await renderFrontPage(progress, [], undefined)).content;
   const stored = readHistory({ get: () => JSON.stringify(page?.history) }, { id: '' });
   const topic = findTopic(undefined);
   return {
     grade: readStep(said),
     hint: 'step' in topic ? topic.step : undefined,
-    progress: /Next: step (\w\d)/.exec(
-      progressLines(taken, progress.current?.lab, style).join(),
-    )?.[1],
+    progress: /Next: step (\w\d)/.exec(summary)?.[1],
     site: /Continue with Lab \d, step (\w\d)/.exec(text)?.[1],
     editor: page?.next?.id,
     siteAfterEditor:
@@ -170,4 +175,21 @@ test.each<[state: string, ...grades: Graded[]]>([
   ['every started part of Lab 7 is complete', ['lab7', ONLY_C]],
 ])('if %s, the lab has no next step, and another lab follows', async (_, ...grades) => {
   expect(await askAllPlaces(grades)).toEqual({ hint: 'A1', progress: 'A1', site: 'A1' });
+});
+
+const FAILED_A2: Graded = ['lab1a', { A2: 'fail' }, 'earlier code'];
+const LATER_PARTS: Graded[] = [['lab1b'], ['lab1c'], ['lab1d']];
+
+test.each<[state: string, isSuggested: boolean, ...grades: Graded[]]>([
+  ['failed before later steps passed', true, FAILED_A2, ...LATER_PARTS],
+  ['regressed before a later step passed', true, ['lab1a'], FAILED_A2, ['lab1b1']],
+  ['has just failed', false, ['lab1a', { A2: 'fail' }]],
+  ['is simply next', false, ['lab1a1']],
+  ['is unwritten', false, ['lab1a', { A: 'not-started' }], ...LATER_PARTS],
+  ['is in a different independent part', false, ['lab7a1', { A1: 'fail' }], ['lab7c']],
+])('if a step %s, regrading is suggested: %s', async (_, isSuggested, ...grades) => {
+  const { said, summary } = await gradeInOrder(grades);
+  const command = /may only need regrading: (.*)/.exec(said.join('\n'))?.[1];
+  expect(command).toBe(isSuggested ? 'npm run grade lab1a2' : undefined);
+  expect(summary.includes('may only need regrading')).toBe(isSuggested);
 });

@@ -94,6 +94,13 @@ test('a pending cas whose value was read must have succeeded', () => {
   expect(check(c2.put([4, 5], 'a'), lost, c3.get([2, 3], 'b')).status).toBe('no');
 });
 
+test('two writes cannot both find the key unset', () => {
+  const unset = { answer: null };
+  expect(check(c1.put([3, 9], 'b', unset), c2.put([4, 8], 'c', unset))).toMatchObject({
+    reason: 'c1 and c2 both found the key unset and wrote to it.',
+  });
+});
+
 test('two operations cannot both replace a value that was written once', () => {
   const replaced = { answer: 'a' };
   const both = [c1.put([3, 9], 'b', replaced), c2.put([4, 8], 'c', replaced)];

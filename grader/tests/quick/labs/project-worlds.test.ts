@@ -101,3 +101,18 @@ test('a proof follows the missed value, not what the failing cas writes', async 
     'saves cell (this overwrites data that contained "tea")',
   ]);
 });
+
+test('a proof focuses on the save that lost a value, and the request that caused it', async () => {
+  const start = await load(`${ROOT}/grader/labs/lab7-project/mutants/ignores-accepted.ts`, 'B');
+  const { violation, events } = await run(
+    defineWorld('consensus', 'half-done', { points: 1 }),
+    start,
+    2,
+  );
+  if (!violation) throw new Error('the run has passed');
+  const focus = addLastChanges(violation, events, kit).proof.filter(({ isFocus }) => isFocus);
+  expect(focus.map(({ text }) => text)).toEqual([
+    expect.stringMatching(/^sends "Accept /),
+    expect.stringMatching(/^saves acceptor x \(this overwrites/),
+  ]);
+});

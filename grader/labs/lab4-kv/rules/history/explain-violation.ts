@@ -155,10 +155,11 @@ function findStaleAnswer(call: StoreCall, history: History): Explanation | undef
     };
   const rival = hasReplaced(call) ? rivals[0] : undefined;
   if (!rival) return undefined;
+  const action = answer === null ? 'found the key unset' : `replaced ${value}`;
   return {
     rule: 'no-lost-update',
     text:
-      `${describeCall(rival)} and ${describeCall(call)} both replaced ${value}, so one of the ` +
+      `${describeCall(rival)} and ${describeCall(call)} both ${action}, so one of the ` +
       'two writes is lost.',
     calls: [rival, call],
   };

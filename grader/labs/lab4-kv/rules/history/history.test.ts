@@ -128,6 +128,13 @@ describe('no-lost-update', () => {
       "c1's append x v2 and c2's put x v3 both replaced v1, so one of the two writes is lost.",
     );
   });
+
+  test('two writes that both found the key unset are reported', () => {
+    const run = new History();
+    const calls = [run.ask('c1', 'n1', put('v1.')), run.ask('c2', 'n2', put('v2.'))];
+    for (const call of calls) run.end(call, ok(null));
+    expect(run.explanation).toContain('both found the key unset, so one of the two writes is lost');
+  });
 });
 
 describe('keeps-writes and nothing-invented', () => {

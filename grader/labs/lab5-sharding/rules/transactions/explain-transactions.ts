@@ -48,7 +48,11 @@ export function explainError(error: TransactionError, history: History): Explana
   }
   const [first, second] = error.writers;
   const name = createNamer(error.writers, history);
-  const text = `${name(first)} and ${name(second)} both replaced ${found}, so one write was lost.`;
+  const action =
+    error.value === null
+      ? `found key ${formatKey(error.key)} unset and wrote to it`
+      : `replaced ${found}`;
+  const text = `${name(first)} and ${name(second)} both ${action}, so one write was lost.`;
   return { rule: 'tx/no-lost-update', text, transactions: error.writers };
 }
 
