@@ -19,7 +19,7 @@ async function report(lab: string, part: string, rule: string): Promise<string> 
 }
 
 test.each([
-  ['lab4', 'A', 'so look in your Lab 4 first.'],
+  ['lab4', 'A', 'Look in your Lab 4 first.'],
   ['lab4', 'D', 'or in your Lab 3: npm run grade lab3'],
   ['lab5', 'B', 'or in your Lab 4: npm run grade lab4'],
 ])(

@@ -50,7 +50,7 @@ describe('strict serializability', () => {
     const run = startWritten();
     run.answer(run.transact('c2', cas(null, 'v3.', 'a')), null);
     expect(run.brokenRules).toEqual(['tx/no-lost-update']);
-    expect(run.explanation).toContain('both found key a unset and wrote to it');
+    expect(run.violations[0]?.text).toContain('both found key a unset and wrote to it');
   });
 
   test('a transaction whose cas has failed writes nothing', () => {

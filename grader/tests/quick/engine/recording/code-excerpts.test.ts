@@ -61,7 +61,7 @@ test('a report follows a task back across its await', () => {
   expect(select(steps).report).toEqual(['finish', 'earlier']);
 });
 
-test('an earlier lab is shown only if it broke its own rule, in a stall, or if nothing else ran', () => {
+test('an earlier lab is shown only for its own rule, a stall, or if nothing else ran', () => {
   const steps = ['apply', 'raft'].map((name) => ({ node: 'n1', name }));
   expect(select(steps).hints).toEqual(['apply']);
   expect(select(steps, { isStuck: true }).hints).toEqual(['apply', 'raft']);
