@@ -21,6 +21,8 @@ export default defineScenario({
       const gone = owners.length > 1 && dice.chance(0.5) ? owners[0] : undefined;
       const left = owners.filter((group) => group !== gone);
       await story.balance(shards, gone ? left : dice.shuffled([...new Set([...owners, 'g6'])]));
+      // The same owners remain if the group that leaves has no shards.
+      if (i === 9) await story.balance(shards, owners);
     }
   },
 });

@@ -1,3 +1,4 @@
+import type { Millis } from '#harness';
 import { CROWD } from '#kit/lab4';
 import { defineScenario, type ShardStory } from '#kit/lab5';
 import { drawDuration, OVER_256, isNthSeed } from '#kit/wide';
@@ -31,15 +32,18 @@ export default defineScenario({
     await story.join(['g2'], 'k1');
     await story.leave(['g2'], 'k2');
     // Have k1 add g2 again, but this time make its first read of the map return `unknown`.
-    await (story.dice.chance(0.75) ? joinWhileCutOff(story) : joinAfterEviction(story));
+    if (isNthSeed(story, 3)) await joinWhileCutOff(story, 65_000);
+    else if (story.dice.chance(0.75))
+      await joinWhileCutOff(story, drawDuration(story.dice, 10_500, 22_000));
+    else await joinAfterEviction(story);
     if (isNthSeed(story, 2)) await missHundreds(story);
   },
 });
 
-async function joinWhileCutOff(story: ShardStory): Promise<void> {
+async function joinWhileCutOff(story: ShardStory, outage: Millis): Promise<void> {
   const cut = story.nemesis.isolate('k1');
   const join = story.join(['g2'], 'k1');
-  await story.sleep(drawDuration(story.dice, 10_500, 22_000));
+  await story.sleep(outage);
   cut.end();
   await join;
 }

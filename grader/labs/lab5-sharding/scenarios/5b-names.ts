@@ -15,14 +15,24 @@ async function useOldestSession(story: ShardStory): Promise<void> {
   await story.append('c3');
 }
 
+/** The final check compares the replicas, which differ if they disagree about the client's ID. */
+async function registerWithThree(story: ShardStory): Promise<void> {
+  story.startCluster({ groups: 1, servers: 3 });
+  story.startClients(['c1']);
+  await story.join(['g1']);
+  await story.append('c1');
+}
+
 export default defineScenario({
   steps: ['B4'],
   points: 3,
-  title: 'client IDs stay unique even if shards move, and only old sessions expire.',
+  title:
+    'replicas agree on client IDs that stay unique as shards move, and only old sessions expire.',
   note: '19-sharding#sessions-move-along',
   shape: 'story',
   witnesses: { same: 'clerks registered with the same shard before and after it moved' },
   async run(story) {
+    if (isNthSeed(story, 6)) return registerWithThree(story);
     const { dice } = story;
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2'], 8);

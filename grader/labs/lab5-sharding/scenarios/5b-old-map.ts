@@ -1,9 +1,10 @@
 import { defineScenario, type ShardStory } from '#kit/lab5';
+import { isNthSeed } from '#kit/wide';
 
 export default defineScenario({
   steps: ['B2'],
   points: 4,
-  title: 'a clerk with a stale map finds the new owner, and its calls end by their deadlines.',
+  title: 'a clerk finds the owner even with a stale map, and its calls end by their deadlines.',
   note: '19-sharding#find-the-group',
   shape: 'story',
   // Some programs already migrate shards at this step. Enable `moves-by-the-map` so that an
@@ -11,6 +12,7 @@ export default defineScenario({
   extraRules: ['moves-by-the-map', 'ends-by-deadline', 'serves-meanwhile'],
   witnesses: { refused: 'a clerk was called again after five new configurations' },
   async run(story) {
+    if (isNthSeed(story, 7)) return callGroupOfThree(story);
     story.startCluster({ groups: 3 });
     story.startClients(['c1', 'c2']);
     const groups = ['g1', 'g2', 'g3'];
@@ -24,6 +26,8 @@ export default defineScenario({
     const hasMoved = await story.waitForProgress(() => story.map.hasArrived());
     if (!hasMoved) await story.install(1, others[0] ?? '', story.map.newest.num);
     story.witness('refused', story.map.newest.num > 5);
+    // `serves-meanwhile` covers only calls that begin after the install.
+    await story.sleep(1);
     // The owner in c1's map either rejects the request or doesn't reply.
     const silent = story.vary('silent owner', [false, true]) && story.nemesis.crash(missed ?? '');
     await story.append('c1', { key: 'b', ...(silent && { within: 30_000 }) });
@@ -38,6 +42,7 @@ export default defineScenario({
     // in the middle of an RPC timeout or a retry delay.
     story.crash(...groups);
     for (const within of [310, 330, 350, 370]) await story.append('c1', { within });
+    if (isNthSeed(story, 3)) await callWithoutMap(story);
     story.restart(...groups);
   },
 });
@@ -55,4 +60,29 @@ async function callDuringMove(story: ShardStory, groups: readonly string[]): Pro
   }
   installs.lift();
   await change;
+}
+
+/**
+ * Lets a deadline pass while a new clerk waits for its first map. The deadline is long, so that the
+ * rule's tolerance covers a Lab 4 clerk's pause between refused registrations.
+ */
+async function callWithoutMap(story: ShardStory): Promise<void> {
+  story.crash('s1');
+  story.startClients(['c3']);
+  await story.get('c3', { within: 25_000 });
+  story.crash('c3');
+  story.restart('s1');
+}
+
+/** Makes a clerk look for the leader of a group whose first server missed the election. */
+async function callGroupOfThree(story: ShardStory): Promise<void> {
+  story.startCluster({ groups: 1, servers: 3 });
+  story.crash('g1a');
+  await story.sleep(1000);
+  story.restart('g1a');
+  story.startClients(['c1']);
+  await story.changeMap({ join: story.serversOf(['g1']) });
+  // A program that migrates shards may not ignore a second install yet.
+  if (!(await story.until(() => story.map.hasArrived(), 3000))) await story.install(0, 'g1');
+  await story.append('c1');
 }

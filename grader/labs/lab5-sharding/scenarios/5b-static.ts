@@ -25,5 +25,7 @@ export default defineScenario({
     await story.install(6, 'g1');
     story.witness('refused', refusal !== undefined);
     await story.ask('c2', 'g1', { op: 'append', key: 'g', value: story.nextValue() });
+    // The final check reads this shard, which stays empty, sometimes after a restart.
+    await story.install(2, 'g1');
   },
 });

@@ -1,9 +1,16 @@
-import { copySteps, defineScenario, fillLog, varyGroupSize } from '#kit/lab5';
+import {
+  copySteps,
+  defineScenario,
+  fillLog,
+  matchConfirmations,
+  varyGroupSize,
+  type ShardStory,
+} from '#kit/lab5';
 
 export default defineScenario({
   steps: ['C1'],
   points: 1,
-  title: 'a group that restarts from a snapshot still ignores stale migration requests.',
+  title: 'stale and repeated migration requests do no harm, even after a restart.',
   note: '19-sharding#late-steps',
   shape: 'story',
   witnesses: { late: 'a duplicate of each migration step arrived after a snapshot restore' },
@@ -36,5 +43,27 @@ export default defineScenario({
     // k2 doesn't know that the latest migration has finished, so it may repeat that one first.
     await story.move(0, 'g1', 'k2');
     await story.append('c1');
+    if (story.vary('lost replies', [false, true, false, false])) await repeatEachStep(story);
   },
 });
+
+/** Loses a reply to each step of a migration. Stale requests arrive while the shard is frozen. */
+async function repeatEachStep(story: ShardStory): Promise<void> {
+  const old = copySteps(story);
+  await story.move(0, 'g2');
+  await story.move(0, 'g1');
+  old.lift();
+  await story.append('c1');
+  const steps = ['FreezeShard', 'InstallShard', 'DeleteShard'] as const;
+  const move = story.move(0, 'g2');
+  for (const step of steps) {
+    const lost = story.nemesis.drop(matchConfirmations(step));
+    await story.waitForProgress(() => lost.count > 0);
+    if (step === 'FreezeShard') {
+      old.release();
+      await story.sleep(100);
+    }
+    lost.lift();
+  }
+  await move;
+}

@@ -27,16 +27,24 @@ async function leaveHalfMoved(story: ShardStory, controller: string): Promise<vo
   story.restart(controller);
 }
 
+type Stall = { isStalled(): boolean; end(): void };
+
 /**
  * Pauses a controller when it sends its first migration request. This may never happen, since some
  * designs have the groups migrate shards themselves.
  */
-function pauseAtStep(story: ShardStory, controller: string): { isPaused(): boolean; end(): void } {
+function pauseAtStep(story: ShardStory, controller: string): Stall {
   let fault: { end(): void } | undefined;
   story.on('send', ({ node, message }) => {
     if (node === controller && parseStep(message)) fault ??= story.nemesis.pause(controller);
   });
-  return { isPaused: () => fault !== undefined, end: () => fault?.end() };
+  return { isStalled: () => fault !== undefined, end: () => fault?.end() };
+}
+
+/** Drops a controller's migration requests. It has stalled once it must have retried one. */
+function dropSteps(story: ShardStory, controller: string): Stall {
+  const lost = story.nemesis.drop({ from: controller, where: (message) => !!parseStep(message) });
+  return { isStalled: () => lost.count > 4, end: () => lost.lift() };
 }
 
 export default defineScenario({
@@ -59,17 +67,17 @@ export default defineScenario({
     await story.append('c2', { key });
     await story.move(0, 'g1', 'k2');
     await story.move(0, 'g2', 'k2');
-    // k3 picks up k1's unfinished migrations, is paused, and resumes after g3 has been shut down.
-    const pause = pauseAtStep(story, 'k3');
+    // k3 picks up k1's unfinished migrations, stalls, and resumes after g3 has been shut down.
+    const stall = story.vary('stall', [pauseAtStep, pauseAtStep, dropSteps])(story, 'k3');
     const late = story.nemesis.hold(matchSteps('InstallShard', { from: 'k1' }));
     const left = switchOff(story, 'g3');
     await story.waitForProgress(() => !('g3' in story.map.newest.groups));
     const moved = story.move(0, 'g1', 'k3');
-    await story.until(() => pause.isPaused(), 4000);
+    await story.until(() => stall.isStalled(), 4000);
     late.lift();
     late.release();
     await left;
-    pause.end();
+    stall.end();
     await moved;
     await Promise.all([story.append('c1'), story.append('c2')]);
   },

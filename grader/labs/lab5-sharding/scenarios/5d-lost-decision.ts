@@ -1,4 +1,13 @@
-import { defineScenario, matchDecisions, readKeys, replaceKeys } from '#kit/lab5';
+import { parseClientRequest } from '#kit/lab4';
+import {
+  crowdShard,
+  defineScenario,
+  matchDecisions,
+  readKeys,
+  replaceKeys,
+  type ShardStory,
+} from '#kit/lab5';
+import { decisionKey } from '../../../../labs/lab5-sharding/types.ts';
 
 const KEYS = ['a', 'b'];
 /** Long enough for another client to give up waiting for a lock. */
@@ -7,9 +16,10 @@ const LOSS_TIME = 400;
 export default defineScenario({
   steps: ['D2'],
   points: 2,
-  title: 'a transaction takes effect once, even if a message is lost.',
+  title: 'a transaction takes effect once and as recorded, even if a message is lost.',
   note: '20-transactions#decide-once',
   shape: 'story',
+  extraRules: ['tx/ends-by-deadline'],
   witnesses: {
     asked: 'a request to record a decision was lost',
     answered: 'the reply to a request to record a decision was lost',
@@ -47,5 +57,67 @@ export default defineScenario({
       await story.waitForProgress(() => lost.count > 0);
       lost.lift();
     }
+    await story.vary('ending', [
+      undefined,
+      () => abortFirst(story),
+      () => restartClient(story),
+      () => loseOutcome(story, 'answered', 'deadline'),
+      () => loseOutcome(story, 'asked', 'deadline'),
+      () => loseOutcome(story, 'answered', 'eviction'),
+      () => loseOutcome(story, 'asked', 'eviction'),
+      undefined,
+    ])?.();
   },
 });
+
+/** Records `abort` just before c1's own decision arrives, as an impatient client would. */
+async function abortFirst(story: ShardStory): Promise<void> {
+  let key = '';
+  story.on('send', ({ node, message }) => {
+    const asked = parseClientRequest(message)?.args.operation.key;
+    if (node === 'c1' && asked?.startsWith(decisionKey(''))) key = asked;
+  });
+  const held = story.nemesis.hold(matchDecisions('c1', 'asked'));
+  const write = replaceKeys(story, 'c1', ['c', 'd'], [null, null]);
+  if (await story.waitForProgress(() => held.count > 0)) {
+    const args = { operation: { op: 'cas', key, expected: null, value: 'abort' } };
+    story.nemesis.forge('c2', 's1', { kind: 'rpc', method: 'ClientRequest', call: -1, args });
+    await story.sleep(20);
+  }
+  held.lift();
+  held.release();
+  await write;
+}
+
+/** Has c1 abort two transactions after a restart. If it reuses an ID, it finds an old `commit`. */
+async function restartClient(story: ShardStory): Promise<void> {
+  // Once c2 has read the keys, c1 holds no locks.
+  await readKeys(story, 'c2', KEYS);
+  story.crash('c1');
+  story.restart('c1');
+  for (let i = 0; i < 2; i++) await replaceKeys(story, 'c1', KEYS, [null, null]);
+}
+
+/**
+ * Makes c1's `cas` on the directory return `unknown`. That may leave locks which nobody clears
+ * before step D3, so the transaction bypasses `story.transact`, whose keys the final check reads.
+ */
+async function loseOutcome(
+  story: ShardStory,
+  loss: 'asked' | 'answered',
+  cause: 'deadline' | 'eviction',
+): Promise<void> {
+  const lost = story.nemesis.drop(matchDecisions('c1', loss));
+  const write = { op: 'cas', key: 'c', expected: null, value: story.nextValue() };
+  const options = cause === 'deadline' ? { within: 500 } : {};
+  const outcome = story.world.invoke('c1', 'transact', 0, [write], options);
+  if (cause === 'deadline') await outcome;
+  else if (await story.waitForProgress(() => lost.count > 0)) await crowdShard(story, 'h');
+  lost.lift();
+  await outcome;
+  // An expired session could also leave locks in the final check, so give the clients new ones.
+  if (cause === 'eviction') {
+    story.crash('c1', 'c2');
+    story.restart('c1', 'c2');
+  }
+}

@@ -1,6 +1,6 @@
 /**
- * Starting point for step C1: a group executes migration steps without checking configuration
- * numbers.
+ * Starting point for step C1: a group checks configuration numbers only to recognize a repeated
+ * freeze.
  */
 import { startWith, type Parts } from '../../../../labs/lab5-sharding/node.ts';
 import { createGroupWith } from '../../../../solutions/lab5-sharding/group.ts';
@@ -13,7 +13,6 @@ import { partsWithoutRecovery } from './c2-leaves-half-moves.ts';
 export const decisionsWithoutNumbers: HoldingDecisions = {
   ...holdingDecisions,
   mayFreeze: () => true,
-  mayRepeatFreeze: ({ isFrozen }) => isFrozen,
   hasGone: () => false,
   mayInstall: () => true,
   mayDelete: ({ isFrozen }) => isFrozen,

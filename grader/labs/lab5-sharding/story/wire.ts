@@ -44,3 +44,9 @@ export const matchSteps = (
   which: MessageFilter<MoveArgs> = {},
 ): DatagramFilter =>
   matchMessages({ kind: 'rpc', method }, (message) => parseStep(message)?.args, which);
+
+/** Matches the `ok` replies to one migration step. */
+export const matchConfirmations = (method: StepMethod): DatagramFilter => ({
+  method,
+  where: (message) => parseStepReply(message)?.reply.status === 'ok',
+});

@@ -31,11 +31,13 @@ export const commitRules = {
         const { method, args, to: server } = step;
         const [group, then] = [facts.groupOf(server), before.get(args.num)];
         const isTaken = method === 'InstallShard' || (method === 'FreezeShard' && reply.state);
-        if (reply.status !== 'ok' || !isTaken || group === undefined || !then) return;
-        if (applied.get(group) !== then.get(group)) return;
+        if (reply.status !== 'ok' || !isTaken || group === undefined) return;
+        if (applied.get(group) !== then?.get(group)) return;
+        // In step B1, a scenario installs shards without a configuration.
+        const since = then ? `since configuration ${args.num} was written` : 'yet';
         const text =
           `${server} replied ok to ${formatStep(step)}, but no server of ${group} has applied a ` +
-          `log entry since configuration ${args.num} was written. If ${server} crashes or is ` +
+          `log entry ${since}. If ${server} crashes or is ` +
           'deposed now, the step is lost.';
         report('steps-after-commit', server, text, [
           cite(step.event, `sends ${formatStep(step)} to ${server}`),
