@@ -1,3 +1,156 @@
 import { testAnswers } from './shared-tests.ts';
 
-testAnswers('lab5');
+testAnswers('lab5', [
+  {
+    step: 'A1',
+    mistake: 'assumes that a map with the right groups is balanced',
+    from: 'const slots:',
+    to: `const owners = new Set(shards);
+      if (owners.size === groups.length && groups.every((id) => owners.has(id))) return shards;
+      $&`,
+  },
+  {
+    step: 'A3',
+    mistake: 'gives up after three unknown reads',
+    from: "if (outcome.status === 'unknown') continue;",
+    to: `this.failures = outcome.status === 'ok' ? 0 : this.failures + 1;
+      if (this.failures === 3) return this.newest;
+      $&`,
+  },
+  {
+    step: 'B1',
+    mistake: 'omits empty shards from the snapshot',
+    from: 'return this.holdings;',
+    to: `const all = Object.entries(this.holdings);
+      return Object.fromEntries(all.filter(([, held]) => held.state !== kv.empty));`,
+  },
+  {
+    step: 'B1',
+    mistake: 'confirms an install before it commits',
+    from: "this.submit({ step: 'install', ...args })",
+    to: "(void $&, { status: 'ok' })",
+  },
+  {
+    step: 'B2',
+    mistake: 'reads its first map without a deadline',
+    from: 'const server = this',
+    to: 'if (this.configs.newest.num === 0) await this.configs.read(); $&',
+  },
+  {
+    step: 'B2',
+    mistake: 'keeps its map after a timeout',
+    from: 'if (reply === undefined) this.refreshMap();',
+    to: '',
+  },
+  { step: 'B2', mistake: 'asks only the first server', from: 'place % servers.length', to: '0' },
+  {
+    step: 'B3',
+    mistake: 'rejects a repeated freeze',
+    from: 'num === held.num ? held.state : undefined',
+    to: 'undefined',
+  },
+  {
+    step: 'B3',
+    mistake: 'hands over an old frozen copy',
+    from: 'num === held.num ? held.state : undefined',
+    to: 'held.state',
+  },
+  {
+    step: 'B3',
+    mistake: 'moves shards after losing a race',
+    from: 'if (!(await this.configs.create(next))) continue;',
+    to: `if (!(await this.configs.create(next))) {
+        await Promise.all(movesOf(current, next).map((move) => this.moveShard(move)));
+        continue;
+      }`,
+  },
+  {
+    step: 'B4',
+    mistake: "puts the server's ID into a client ID",
+    from: 'this.id = group.id',
+    to: 'this.id = env.id',
+  },
+  {
+    step: 'B5',
+    mistake: 'drops the data during the freeze',
+    from: '{ ...held, num, isFrozen: true }',
+    to: '{ state: null, num, isFrozen: true }',
+  },
+  {
+    step: 'B5',
+    mistake: 'skips the ownership check for a retried get',
+    from: 'const shard = shardOf(request.operation.key);',
+    to: `$&
+      const id = JSON.stringify(request);
+      this.executed ??= new Set();
+      if (request.session && request.operation.op === 'get' && this.executed.has(id))
+        return { status: 'ok', answer: this.peek(request.operation.key) ?? null };
+      if (isServing(this.holdings[shard])) this.executed.add(id);`,
+  },
+  {
+    step: 'C1',
+    mistake: 'treats a repeated freeze as stale',
+    from: 'num === held.num && !held.isFrozen',
+    to: 'num === held.num',
+  },
+  {
+    step: 'C1',
+    mistake: 'deletes for any number',
+    from: 'held?.isFrozen && num === held.num',
+    to: 'held?.isFrozen',
+  },
+  {
+    step: 'C1',
+    mistake: 'rejects a repeated install',
+    from: "case 'install':",
+    to: "$& if (held && num <= held.num) return { status: 'unknown' };",
+  },
+  {
+    step: 'C1',
+    mistake: 'installs an old state over a frozen one',
+    from: 'held && num <= held.num',
+    to: '$& && !(held.isFrozen && held.state)',
+  },
+  {
+    step: 'C2',
+    mistake: 'looks for the completion record only once',
+    from: /while \(true\)( \{\s+for \(const server[^]*?)(await this.configs.hasMoved)/,
+    to: 'for (let round = 0; ; round++)$1 round === 0 && $2',
+  },
+  {
+    step: 'D1',
+    mistake: 'lets a get ignore a lock',
+    from: 'if (lock) return',
+    to: "if (lock && request.operation.op !== 'get') return",
+  },
+  {
+    step: 'D2',
+    mistake: 'runs a committed transaction again',
+    from: "if (earlier === 'abort') {",
+    to: `if (earlier === 'commit') {
+        await this.notifyAll(id, shards, true, deadline);
+        continue;
+      }
+      $&`,
+  },
+  {
+    step: 'D2',
+    mistake: 'sends abort at the deadline',
+    from: 'if (earlier === undefined) return',
+    to: 'if (earlier === undefined) void this.notifyAll(id, shards, false, Infinity); $&',
+  },
+  { step: 'D2', mistake: 'ignores an earlier abort', from: "earlier === 'abort'", to: 'false' },
+  {
+    step: 'D2',
+    mistake: 'takes unknown for success',
+    from: "if (outcome.status === 'ok') return outcome.answer;",
+    to: 'return outcome.answer ?? null;',
+  },
+  { step: 'D2', mistake: 'reuses IDs after a restart', from: 'env.random()', to: '0' },
+  {
+    step: 'D2',
+    mistake: 'records the decision without a deadline',
+    from: ', { within: deadline - this.env.now() }',
+    to: '',
+  },
+]);
