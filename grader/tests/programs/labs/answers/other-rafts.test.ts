@@ -17,7 +17,7 @@ const RAFTS = {
 /** The cases that CI runs. ANSWER_STEPS=all runs every step on both Rafts. */
 const SAMPLE = {
   lab4: ['A2 on slowest', 'A2 on hints', 'B1 on slowest'],
-  lab5: ['B1 on slowest'],
+  lab5: ['B2 on slowest'],
 };
 
 describe.each(Object.entries(SAMPLE))('%s', (labId, sample) => {
