@@ -22,11 +22,16 @@ export default defineScenario({
     const isCopied = (): boolean => ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before);
     if (!(await story.until(isCopied, 1000))) return;
     const term = story.leaderTerm();
+    let hasCampaigned = false;
+    story.on('send', ({ node, message }) => {
+      hasCampaigned ||= node === 'n1' && (message as { method?: string }).method === 'RequestVote';
+    });
     const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
     lostReplies.lift();
     const next = await story.waitForLeader({ among: ['n2', 'n3'], above: term });
     if (next === undefined) return;
-    if (story.dice.chance(0.5)) cut.end();
+    // As a candidate, n1 could depose the new leader during the write, which would need step A3.
+    if (story.dice.chance(0.5) && !hasCampaigned) cut.end();
     await story.sleep(story.dice.between(0, 120));
     await story.askAppend('c2', next);
     story.witness('later', story.lastApplied(next) > before + 1);
