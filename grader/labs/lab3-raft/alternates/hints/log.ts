@@ -3,7 +3,6 @@
  * to positions in `entries` in this file, so that little else has to change when part D discards a
  * prefix of the log.
  */
-import assert from 'node:assert';
 import type { Entry, Index, LogCell, Term } from '../../../../../labs/lab3-raft/types.ts';
 
 export type Log = LogCell;
@@ -48,7 +47,7 @@ export function entriesFrom(log: Log, index: Index, most: number): readonly Entr
 /** D1. Returns a new log with only the entries after `index`, which must be in the log. */
 export function compact(log: Log, index: Index): Log {
   const lastIncludedTerm = termAt(log, index);
-  assert(lastIncludedTerm !== undefined, 'the index is outside the log');
+  if (lastIncludedTerm === undefined) throw new Error('the index is outside the log');
   const entries = log.entries.slice(position(log, index + 1));
   return { lastIncludedIndex: index, lastIncludedTerm, entries };
 }

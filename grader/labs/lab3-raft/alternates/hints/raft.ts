@@ -1,5 +1,4 @@
 /** A Raft server: its state, timers, RPC handlers and outgoing calls. */
-import assert from 'node:assert';
 import { deferred, type Millis, type NodeId } from '#harness';
 import {
   append,
@@ -314,7 +313,7 @@ class RaftServer implements Raft {
   appendEntriesArgs(nextIndex: Index): AppendEntriesArgs {
     const prevLogIndex = nextIndex - 1;
     const prevLogTerm = termAt(this.log, prevLogIndex);
-    assert(prevLogTerm !== undefined, 'nextIndex is outside the log');
+    if (prevLogTerm === undefined) throw new Error('nextIndex is outside the log');
     return {
       term: this.currentTerm,
       leaderId: this.env.id,
@@ -360,7 +359,7 @@ class RaftServer implements Raft {
     while (this.lastApplied < this.commitIndex) {
       this.lastApplied += 1;
       const entry = entryAt(this.log, this.lastApplied);
-      assert(entry !== undefined, 'a committed entry is missing from the log');
+      if (entry === undefined) throw new Error('a committed entry is missing from the log');
       this.machine.apply(this.lastApplied, entry.command);
     }
   }
@@ -381,7 +380,7 @@ class RaftServer implements Raft {
 
   async sendSnapshot(peer: NodeId, progress: Progress): Promise<void> {
     const snapshot = this.env.disk.load('snapshot');
-    assert(snapshot !== undefined, 'the log was compacted without a snapshot');
+    if (snapshot === undefined) throw new Error('the log was compacted without a snapshot');
     const args = { term: this.currentTerm, leaderId: this.env.id, ...snapshot };
     const reply = await this.env.rpc.call(peer, 'InstallSnapshot', args, CALL_OPTIONS);
     if (reply === undefined) return;
