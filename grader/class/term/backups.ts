@@ -70,6 +70,8 @@ const INCIDENTAL_FIELDS: ReadonlySet<string> = new Set([
   'backupOf',
   'unfinishedRun',
   'undoneGrades',
+  'restoredEntry',
+  'possiblyUndoneEntries',
   'decisionHashes',
   'writtenScores',
   'formerScores',

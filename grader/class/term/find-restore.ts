@@ -13,7 +13,7 @@ import { compareWithLedger, type Comparison } from './compare-with-ledger.ts';
 import { parseLedger, readBytes } from './ledger-file.ts';
 import { digestOf, type Ledger } from './ledger.ts';
 import { isMarkedCopy } from './mark-backups.ts';
-import { listUndoneGrades } from './undone-grades.ts';
+import { noteResavedTable, noteUncertainRestore } from './uncertain-restores.ts';
 
 export type Restore =
   /** The table is a backup, so the run continues from that backup's ledger. */
@@ -137,6 +137,7 @@ export function findRestore(
   if (!bytes?.some(Boolean)) return { ledger: saved };
   const isUntouched = saved?.tableDigest === digestOf(bytes);
   const copied = isUntouched ? [] : backups.filter((backup) => isMarkedCopy(bytes, backup));
+  if (saved && !isUntouched && copied.length === 0) noteResavedTable(saved, backups);
   if (current?.distance === 0 && missingCount + copied.length === 0) return { ledger: saved };
   // Without a ledger, there's nothing to compare an edited table with.
   const distance = current?.distance ?? 0;
@@ -166,7 +167,7 @@ export function findRestore(
   const sharedDigest = !wasRenamed && closer.some(isRival) ? digest : undefined;
   const ledger = adopt(best.ledger);
   if (ledger && saved) keepUndoneScores(ledger, saved);
-  if (ledger && saved && !isCertain) ledger.undoneGrades = listUndoneGrades(ledger, saved);
+  if (ledger && saved && !isCertain) noteUncertainRestore(ledger, saved, distance);
   const restore = { backup: backup.table, isCertain, undone: saved, sharedDigest };
   return { ledger, restore: { kind: 'table', ...restore } };
 }

@@ -17,7 +17,7 @@ import {
 } from '../../../class/audit/audit-columns.ts';
 import { auditDecisions, type DecisionInputs } from '../../../class/audit/audit-decisions.ts';
 import { noteChangedDecisions } from '../../../class/audit/changed-decisions.ts';
-import { askAboutUndoneGrades } from '../../../class/term/undone-grades.ts';
+import { askAboutUncertainRestores } from '../../../class/term/uncertain-restores.ts';
 import { readAuditedTable, type AuditedCell } from '../../../class/audit/read-cells.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { readNumber, showKey } from '../../../class/tables/cells.ts';
@@ -120,6 +120,8 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
     JSON.stringify([
       session.ledger.seenDecisions?.length,
       session.ledger.undoneGrades,
+      session.ledger.restoredEntry,
+      session.ledger.possiblyUndoneEntries,
       session.ledger.decisionHashes,
       session.ledger.students.map(({ reportedConflicts }) => reportedConflicts),
     ]);
@@ -129,7 +131,7 @@ export function auditTable(run: AuditedRun, table: TableWriter, grades: ClassGra
     ...askAboutColumns(run, audited),
     ...askAboutRevertedEdits(cells),
     ...auditDecisions({ ...run, grades }),
-    ...askAboutUndoneGrades(session.ledger),
+    ...askAboutUncertainRestores(session.ledger),
   ];
   const lines = [
     ...describeHiddenColumns(run, audited),

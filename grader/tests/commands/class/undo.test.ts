@@ -98,10 +98,23 @@ test('a copy undoes two runs whose changes to the table cancel out', async () =>
 
 test('resaving the table after a run that changed only the ledger undoes nothing', async () => {
   const { grade, rewrite } = await start();
-  for (const day of [5, 2]) {
-    rewrite((text) => `${text}\r\n`);
-    expect(await grade(day, 12 - day)).toMatchObject({ code: 0, cells: ['7,,', ',,'] });
-  }
+  await grade(5, 7);
+  rewrite((text) => `${text}\r\n`);
+  const { code, said } = await grade(1);
+  expect([code, said.includes('undone')]).toEqual([0, false]);
+  expect(await grade(6, 4)).toMatchObject({ code: 0, cells: ['4,,', ',,'] });
+});
+
+test('a resaved copy that left no trace needs review once it affects a grade', async () => {
+  const { grade, restore, rewrite } = await start();
+  await grade(5, 7);
+  restore.copy();
+  rewrite((text) => `\uFEFF${text.trimEnd()}`);
+  expect((await grade(3, 5, 'bo')).code).toBe(0);
+  expect(await grade(2, 8)).toMatchObject(asked("the copy wasn't recognized"));
+  expect(await grade(2)).toMatchObject({ code: 0, cells: ['7,5,', ',,'] });
+  restore.rename('before-3');
+  expect(await grade(2)).toMatchObject(undone('8,,'));
 });
 
 test.each([7, 9])(
@@ -163,6 +176,14 @@ test('typing the earlier grade back needs review once if a later run replaces it
   expect(await grade(3, 5, 'bo')).toMatchObject(undone('7,5,'));
   expect(await grade(2)).toMatchObject(asked('brought back the grades'));
   expect((await grade(2)).code).toBe(0);
+});
+
+test('typing the earlier grade back needs review once if a new attempt replaces it', async () => {
+  const { grade, edit } = await start();
+  await grade(2, 9);
+  edit('ada', '7');
+  expect(await grade(3, 4)).toMatchObject(asked('restored or typed'));
+  expect((await grade(4, 5)).code).toBe(0);
 });
 
 test('an earlier grade that is typed in a spreadsheet program is kept', async () => {
