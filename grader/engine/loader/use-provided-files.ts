@@ -22,8 +22,11 @@ const forwardEntries = (lower: Dependencies): [string, string][] =>
     .filter(([, { entry }]) => isCourseFile(entry))
     .map(([id, { given }]) => [
       path.join(ROOT, 'labs', given.folder, 'index.ts'),
-      `export * from './types.ts';\nexport { start } from '#${id}';\n`,
+      `export * from './types.ts';\nimport { start } from '#${id}';\nexport { start };\n`,
     ]);
+
+/** The references export `parts`, so a lab that imports it must work on any other program too. */
+const EXPORT_PARTS = 'export const parts = { ...start };\n';
 
 /** An esbuild plugin that replaces submitted copies of the provided files with the originals. */
 export function useProvidedFiles(
@@ -31,6 +34,10 @@ export function useProvidedFiles(
   lower: Dependencies = {},
 ): Plugin {
   const texts = new Map([...programs.flatMap(readProvidedTexts), ...forwardEntries(lower)]);
+  for (const { givenFolder } of programs.slice(1)) {
+    const entry = path.join(givenFolder, 'index.ts');
+    if (texts.has(entry)) texts.set(entry, texts.get(entry) + EXPORT_PARTS);
+  }
   return {
     name: 'course-files',
     setup(hooks) {

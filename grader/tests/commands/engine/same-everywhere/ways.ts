@@ -126,9 +126,10 @@ export const WAYS: Readonly<Record<string, Way>> = {
     },
     errors: ['ignores changes to given files, so if you added "MINE"'],
   },
-  'an export that only the reference has': {
-    files: addFile("import { parts } from '#lab3';\nassert(parts);"),
-    errors: [`doesn't export "parts"`],
+  "the reference's `parts`": {
+    files: addFile(
+      "import { parts, start } from '#lab3';\nassert(parts.createRaft === start.createRaft);",
+    ),
   },
   'rejected imports': {
     files: addFile(REJECTED.map(([from]) => `import '${from}';`).join('\n')),
