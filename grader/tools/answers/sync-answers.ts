@@ -1,8 +1,7 @@
 /** Keeps a lab's answer pages in step with editable copies of their programs. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
-import { formatAnswerPage } from '../../engine/answers/answer-page.ts';
+import { formatAnswerPage, listDiffBlocks } from '../../engine/answers/answer-page.ts';
 import { buildPrograms, readAnswers } from '../../engine/answers/answers.ts';
 import type { Answer, ProgramFiles } from '../../engine/answers/answers.ts';
 import { findSkeleton } from '../../engine/loader/skeletons.ts';
@@ -73,18 +72,31 @@ export const readSkeletons = (lab: Lab): ProgramFiles =>
       .map((name) => [name, findSkeleton(`labs/${lab.folder}/${name}`) ?? '']),
   );
 
-/**
- * Unpacks any missing programs. The `hints` alternate shows whether the answers
- * have changed since then, as after a `git pull`, in which case syncing would undo that change.
- */
+const listHunks = (answers: readonly Answer[]): string[] =>
+  answers.flatMap(({ id, page }) =>
+    listDiffBlocks(page).flatMap(({ hunks }) => hunks.map((hunk) => id + JSON.stringify(hunk))),
+  );
+
+const hunksFile = (lab: Lab): string => path.join(editFolder(lab), '.hunks');
+
+const rememberHunks = (lab: Lab): void =>
+  fs.writeFileSync(hunksFile(lab), listHunks(readAnswers(lab)).join('\n'));
+
+/** Throws if the diffs have changed since the last sync, as after a `git pull`. We'd undo that. */
+function assertNoNewHunks(lab: Lab, answers: readonly Answer[]): void {
+  if (!fs.existsSync(hunksFile(lab))) return;
+  const known = new Set(fs.readFileSync(hunksFile(lab), 'utf8').split('\n'));
+  const changed = answers.find((answer) => listHunks([answer]).some((hunk) => !known.has(hunk)));
+  if (changed)
+    throw new Error(
+      `the diffs in ${changed.source} have changed since they were unpacked. ` +
+        `Save any edits that you made in ${displayPath(editFolder(lab))}, and delete that folder`,
+    );
+}
+
+/** Unpacks any missing programs. */
 function unpack(lab: Lab, answers: readonly Answer[]): void {
   const root = editFolder(lab);
-  const hints = readFiles(path.join(ROOT, hintsFolder(lab)));
-  if (!fs.existsSync(root)) writeFiles(path.join(root, '.hints'), hints);
-  if (!isDeepStrictEqual(hints, readFiles(path.join(root, '.hints'))))
-    throw new Error(
-      `the answers have changed since they were unpacked. Move ${displayPath(root)} away`,
-    );
   for (const [index, { id }] of answers.entries()) {
     const folder = path.join(root, id.toLowerCase());
     if (fs.existsSync(path.join(folder, '.synced'))) continue;
@@ -92,11 +104,13 @@ function unpack(lab: Lab, answers: readonly Answer[]): void {
     if (before && after) saveFolder(lab, folder, before, after);
   }
   writeProject(root);
+  if (!fs.existsSync(hunksFile(lab))) rememberHunks(lab);
 }
 
 /** Regenerates the pages and the `hints` alternate. Returns the pages that changed. */
 export async function syncAnswers(lab: Lab): Promise<string[]> {
   const answers = readAnswers(lab);
+  assertNoNewHunks(lab, answers);
   unpack(lab, answers);
   const steps: { answer: Answer; before: ProgramFiles; after: ProgramFiles }[] = [];
   let program = readSkeletons(lab);
@@ -112,6 +126,6 @@ export async function syncAnswers(lab: Lab): Promise<string[]> {
   const hints = await buildHints(lab, program);
   for (const { source, text } of changed) fs.writeFileSync(path.join(ROOT, source), text);
   writeFiles(path.join(ROOT, hintsFolder(lab)), hints);
-  writeFiles(path.join(editFolder(lab), '.hints'), hints);
+  rememberHunks(lab);
   return changed.map(({ source }) => source);
 }
