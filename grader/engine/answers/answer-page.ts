@@ -61,6 +61,10 @@ export const formatAnswerPage = (page: AnswerPage): string =>
 export const listDiffBlocks = (page: AnswerPage): DiffBlock[] =>
   page.filter((piece) => typeof piece !== 'string');
 
+/** Returns the hunks that are worth showing, which are those that change more than blank lines. */
+export const listShownHunks = ({ hunks }: DiffBlock): Hunk[] =>
+  hunks.filter(({ lines }) => lines.some((line) => /^[+-]./.test(line)));
+
 /** Applies a page's changes to one file. Returns undefined unless they fit `text` exactly. */
 export function applyPage(page: AnswerPage, file: string, text: string): string | undefined {
   const hunks = listDiffBlocks(page).flatMap((block) => (block.file === file ? block.hunks : []));

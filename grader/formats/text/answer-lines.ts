@@ -1,5 +1,9 @@
 /** Formats a worked answer for the terminal. Does no I/O. */
-import type { AnswerPage, DiffBlock } from '../../engine/answers/answer-page.ts';
+import {
+  listShownHunks,
+  type AnswerPage,
+  type DiffBlock,
+} from '../../engine/answers/answer-page.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 /** Inline code is matched too, so that the asterisks and underscores in it are kept. */
@@ -24,9 +28,9 @@ function codeLine(line: string, style: TerminalStyle): string {
   return line.startsWith('-') ? style.red(text) : text;
 }
 
-const diffSections = ({ file, hunks }: DiffBlock, style: TerminalStyle): string[][] =>
-  hunks.map(({ offset, scope, lines }) => [
-    style.yellow(`${file}, line ${offset + 1}${scope && `, in ${scope}`}:`),
+const diffSections = (block: DiffBlock, style: TerminalStyle): string[][] =>
+  listShownHunks(block).map(({ offset, scope, lines }) => [
+    style.yellow(`${block.file}, line ${offset + 1}${scope && `, in ${scope}`}:`),
     ...lines.map((line) => codeLine(line, style)),
   ]);
 

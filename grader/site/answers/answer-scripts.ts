@@ -2,7 +2,7 @@
  * Builds the files in `assets/answers/`: one for each answer, and one for each version of a file.
  * They are scripts, because a page opened from `file:` can't fetch anything else.
  */
-import { listDiffBlocks } from '../../engine/answers/answer-page.ts';
+import { listDiffBlocks, listShownHunks } from '../../engine/answers/answer-page.ts';
 import { buildPrograms, type Answer } from '../../engine/answers/answers.ts';
 import { buildAnswerFiles, nameAnswer } from '../../engine/answers/find-answer.ts';
 import type { Lab } from '../../kit/manifest.ts';
@@ -44,7 +44,7 @@ function renderPieces({ page }: Answer, before: Versions, after: Versions): Html
       after: after.get(file)?.lines ?? [],
       hunks: listDiffBlocks(page).flatMap((block) => (block.file === file ? block.hunks : [])),
     };
-    return piece.hunks.map((hunk) => renderHunk(hunk, change));
+    return listShownHunks(piece).map((hunk) => renderHunk(hunk, change));
   });
 }
 

@@ -54,7 +54,9 @@ export const hintsFolder = (lab: Lab): string => `grader/labs/${lab.folder}/alte
 /** Returns the `hints` alternate: the last answer's program, using the given files in `labs/`. */
 export async function buildHints(lab: Lab, program: ProgramFiles): Promise<ProgramFiles> {
   const note = `/** This folder is generated from solutions/${lab.folder}/steps/. */`;
-  const entry = (readGivenFiles(lab).get('index.ts') ?? '').replace(/^\/\*\*[^]*?\*\//, note);
+  const entry = (readGivenFiles(lab).get('index.ts') ?? '')
+    .replace(/^\/\*\*[^]*?\*\//, note)
+    .replaceAll(/ \/\/ .*/g, '');
   const hints = new Map<string, string>();
   for (const [name, text] of new Map(program).set('index.ts', entry)) {
     const moved = text.replaceAll(/(?<=from ')\.\/([^']+)/g, (whole, file: string) =>

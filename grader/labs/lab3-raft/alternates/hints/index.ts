@@ -1,5 +1,5 @@
 /** This folder is generated from solutions/lab3-raft/steps/. */
-export * from '../../../../../labs/lab3-raft/types.ts'; // First, so that it's loaded before any of your files.
+export * from '../../../../../labs/lab3-raft/types.ts';
 
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { createRaft } from './raft.ts';

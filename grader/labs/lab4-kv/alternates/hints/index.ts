@@ -1,5 +1,5 @@
 /** This folder is generated from solutions/lab4-kv/steps/. */
-export * from '../../../../../labs/lab4-kv/types.ts'; // First, so that it's loaded before any of your files.
+export * from '../../../../../labs/lab4-kv/types.ts';
 
 import { createClerk } from './clerk.ts';
 import { startWith } from '../../../../../labs/lab4-kv/node.ts';

@@ -1,5 +1,5 @@
 /** This folder is generated from solutions/lab5-sharding/steps/. */
-export * from '../../../../../labs/lab5-sharding/types.ts'; // First, so that it's loaded before any of your files.
+export * from '../../../../../labs/lab5-sharding/types.ts';
 
 import { balanced, nextConfig } from './balance.ts';
 import { createClerk } from './clerk.ts';
