@@ -1,7 +1,7 @@
 /**
  * A copied backup can't always be told from an edit. Typing the earlier grades can give exactly the
- * same file, and resaving a copy removes its mark. The run goes by the likelier explanation, and the
- * ledger remembers enough to ask the instructor once the difference affects a grade.
+ * same file, and resaving a copy removes its mark. The run goes by the likelier explanation, and
+ * the ledger remembers enough to ask the instructor once the difference affects a grade.
  */
 import { quote } from '../submission/items.ts';
 import { isSameCell, readNumber } from '../tables/cells.ts';

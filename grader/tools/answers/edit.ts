@@ -12,7 +12,7 @@ try {
   const changed = await syncAnswers(lab);
   for (const page of changed) console.log(`Updated ${page}`);
   console.log(`The pages match the programs in ${displayPath(editFolder(lab))}/.`);
-  console.log('Edit the programs there, and run this command again.');
+  console.log('To change an answer, edit its program and run this command again.');
 } catch (error) {
   console.error(`No page was changed: ${(error as Error).message}.\nThen run this command again.`);
   process.exitCode = 1;

@@ -40,7 +40,7 @@ function findStart(lines: readonly string[], { file, from }: DiffBlock): number 
   if (from === '') return 0;
   const matches = lines.flatMap((line, i) => (isInNewFile(line) && line.includes(from) ? i : []));
   if (matches.length !== 1)
-    throw new Error(`from="${from}" must match one line of ${file}, but matches ${matches.length}`);
+    throw new Error(`from="${from}" matches ${matches.length} lines of ${file}. Make it match one`);
   const above = lines.slice(0, matches[0]);
   return above.findLastIndex((line) => isInNewFile(line) && !COMMENT.test(line)) + 1;
 }

@@ -21,28 +21,19 @@ import {
 
 export const editFolder = (lab: Lab): string => path.join(GRADES_FOLDER, 'edit-answers', lab.id);
 
-/** A step's program and the one before it, as of the last time that the step was synced. */
-type Synced = { readonly before: [string, string][]; readonly after: [string, string][] };
+/** The file with the previous step's program, as of the last time that a step was synced. */
+const baseFile = (folder: string): string => path.join(folder, '.base');
 
-/**
- * Brings a step's folder up to date with the `previous` step's program, and returns its files. A
- * file that was edited in both steps stays as it is if the edits overlap, as they do in a rename.
- */
+/** Merges any changes to the `previous` step's program into a folder, and returns its files. */
 async function syncFolder(lab: Lab, folder: string, previous: ProgramFiles): Promise<ProgramFiles> {
-  const stateFile = path.join(folder, '.synced');
-  const synced = JSON.parse(fs.readFileSync(stateFile, 'utf8')) as Synced;
-  const before = new Map(synced.before);
-  const unedited = new Map(synced.after);
+  const base = new Map<string, string>(JSON.parse(fs.readFileSync(baseFile(folder), 'utf8')));
   const program = readFiles(folder, lab.given);
   for (const name of new Set([...previous.keys(), ...program.keys()])) {
     const text = program.get(name) ?? '';
-    const merged = mergeChange(text, before.get(name) ?? '', previous.get(name) ?? '');
-    const isEdited = text !== (unedited.get(name) ?? '');
-    const result = isEdited && hasConflict(merged) ? text : merged;
+    const merged = mergeChange(text, base.get(name) ?? '', previous.get(name) ?? '');
     const file = displayPath(path.join(folder, name));
-    if (result !== merged) console.log(`Kept ${file} as you edited it, without merging.`);
-    if (result === '') program.delete(name);
-    else program.set(name, hasConflict(result) ? result : await formatCode(file, result));
+    if (merged === '') program.delete(name);
+    else program.set(name, hasConflict(merged) ? merged : await formatCode(file, merged));
   }
   saveFolder(lab, folder, previous, program);
   for (const [name, text] of program)
@@ -53,8 +44,7 @@ async function syncFolder(lab: Lab, folder: string, previous: ProgramFiles): Pro
 
 function saveFolder(lab: Lab, folder: string, before: ProgramFiles, after: ProgramFiles): void {
   writeProgram(lab, folder, after);
-  const synced: Synced = { before: [...before], after: [...after] };
-  fs.writeFileSync(path.join(folder, '.synced'), JSON.stringify(synced));
+  fs.writeFileSync(baseFile(folder), JSON.stringify([...before]));
 }
 
 function renderPage({ page, source }: Answer, before: ProgramFiles, after: ProgramFiles): string {
@@ -99,8 +89,8 @@ function unpack(lab: Lab, answers: readonly Answer[]): void {
   const root = editFolder(lab);
   for (const [index, { id }] of answers.entries()) {
     const folder = path.join(root, id.toLowerCase());
-    if (fs.existsSync(path.join(folder, '.synced'))) continue;
-    const [before, after] = buildPrograms(lab, [...answers]).slice(index);
+    if (fs.existsSync(baseFile(folder))) continue;
+    const [before, after] = buildPrograms(lab, answers).slice(index);
     if (before && after) saveFolder(lab, folder, before, after);
   }
   writeProject(root);

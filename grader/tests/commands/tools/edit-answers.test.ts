@@ -67,11 +67,13 @@ test('an edit reaches the later steps, and no conflict or newer diff is overwrit
   for (const id of ['a', 'b', 'c']) fs.writeFileSync(page(id), '# Title\n');
   expect(sync().status).toBe(0);
   fs.writeFileSync(code('a'), 'one();\n\ntwo();\n');
-  fs.writeFileSync(code('b'), 'one();\n\ntwo(2);\n');
+  expect(sync()).toMatchObject(failure('Add an empty'));
+  editFile(code('b'), 'two()', 'two(2)');
   for (const id of ['a', 'b']) fs.appendFileSync(page(id), block('new.ts'));
   expect([sync().status, readHints()]).toEqual([0, 'one();\n\ntwo(2);\n']);
 
   fs.writeFileSync(code('a'), 'first();\n\nsecond();\n');
+  editFile(code('b'), 'two', 'second');
   expect(sync()).toMatchObject(failure('b/new.ts has conflict markers'));
   expect(fs.readFileSync(page('a'), 'utf8')).toContain('+one();');
   editFile(code('b'), /<{7}[^]*>{7}.*/, 'second(2);');
