@@ -1,13 +1,13 @@
 import { parseClientRequest } from '#kit/lab4';
 import {
   crowdShard,
+  decisionKey,
   defineScenario,
   matchDecisions,
   readKeys,
   replaceKeys,
   type ShardStory,
 } from '#kit/lab5';
-import { decisionKey } from '../../../../labs/lab5-sharding/types.ts';
 
 const KEYS = ['a', 'b'];
 /** Long enough for another client to give up waiting for a lock. */
