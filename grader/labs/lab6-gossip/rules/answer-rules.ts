@@ -182,10 +182,19 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     this.#check(call, found);
     this.#checkAgreement(call);
     const writes = call.sessionName === null ? [] : this.#writesOn(call);
+    if (this.context.options['infersRemoves'] === true) this.#inferRemoves(call, writes);
     return {
       writes: writes.filter(({ arrived }) => arrived.has(call.node)),
       ended: writes.filter(({ ended }) => ended.has(call.node)),
     };
+  }
+
+  /** If an add is superseded on a replica, and its item has only one remove, the replica has it. */
+  #inferRemoves(call: Call, writes: readonly Write[]): void {
+    for (const write of writes.filter(({ ended }) => ended.has(call.node))) {
+      const [only, another] = writes.filter((one) => wouldSupersede(one, write));
+      if (only?.change.kind === 'remove' && !another) this.#bounds.prove(only.arrived, call);
+    }
   }
 
   /** Checks a read's result, and returns the adds or puts that the read must have seen. */

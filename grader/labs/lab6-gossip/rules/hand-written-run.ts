@@ -26,8 +26,8 @@ type WriteOptions = {
 };
 
 export class HandWrittenStore extends HandWrittenRun {
-  constructor(limits?: GossipCosts) {
-    super(lab6Rules.monitors, limits ? { limits } : {});
+  constructor(limits?: GossipCosts, options: Readonly<Record<string, Plain>> = {}) {
+    super(lab6Rules.monitors, limits ? { ...options, limits } : options);
     for (const node of ['n1', 'n2', 'n3']) this.start(node);
   }
 

@@ -1,3 +1,4 @@
+import { expect, test } from 'vitest';
 import { PROMISE } from './calls.ts';
 import {
   add,
@@ -6,10 +7,12 @@ import {
   counted,
   COUNTER,
   describeRule,
-  type HandWrittenStore,
+  HandWrittenStore,
   increment,
   put,
+  remove,
   removedTea,
+  sharedTea,
   SPREAD,
   tea,
 } from './hand-written-run.ts';
@@ -127,6 +130,20 @@ describeRule(
     ],
   ],
 );
+
+test.each([
+  ['are required with infersRemoves', { infersRemoves: true }, false, ['causes-first']],
+  ['are not required by default', {}, false, []],
+  ['are not required if a second remove explains the read', { infersRemoves: true }, true, []],
+])('the causes of a remove %s', (_, options, hasSecondRemove, rules) => {
+  const run = sharedTea(new HandWrittenStore(undefined, options))
+    .write('n1', add('yes', 'replies'), { session: 'bob' })
+    .write('n1', remove('tea'), { session: 'bob', look: ['tea'] })
+    .tell('n1', 'n2');
+  if (hasSecondRemove) run.write('n2', remove('tea'), { look: ['tea'] });
+  run.read('n2', CART, [], 'carol').read('n2', REPLIES, [], 'carol');
+  expect(run.brokenRules).toEqual(rules);
+});
 
 const returnToken = (run: HandWrittenStore, bytes: number): HandWrittenStore =>
   run.write('n1', add('tea'), { session: 'alice', answer: { token: 'x'.repeat(bytes - 2) } });

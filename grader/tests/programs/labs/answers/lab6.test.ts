@@ -21,4 +21,10 @@ testAnswers('lab6', [
     from: '{ token: log.vector }',
     to: '{ token: log.vector.map((count, origin) => (origin === write.origin ? count : 0)) }',
   },
+  {
+    step: 'C2',
+    mistake: 'applies a remove ahead of its causes',
+    from: 'this.isBehind(write.before)',
+    to: "write.change.kind === 'remove' ? write.sequence > this.countOf(write.origin) + 1 : $&",
+  },
 ]);
