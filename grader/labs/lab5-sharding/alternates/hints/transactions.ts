@@ -1,7 +1,7 @@
 /** Part D (challenge): atomic transactions across shards. */
 import type { Args, Millis, NodeId, Plain } from '#harness';
 import type { CreateRaft, Index } from '#lab3';
-import { start as kvNode, type Clerk, type Key, type Operation, type Value } from '#lab4';
+import { DEADLINE, start as kvNode, type Clerk, type Key, type Operation, type Value } from '#lab4';
 import { RoutedClerk, type OwnerReply } from './clerk.ts';
 import { ShardGroup } from './group.ts';
 import { decide, lockingKv, parseId, prepare } from './locks.ts';
@@ -64,8 +64,6 @@ class LockingGroup extends ShardGroup {
 export const createTransactionGroup: CreateGroup = (env, group, _directory, createRaft) =>
   new LockingGroup(env, group, createRaft);
 
-/** The default time limit for a transaction, as for a Lab 4 call. */
-const DEADLINE: Millis = 10_000;
 /** How long to wait for one server's reply. */
 const TIMEOUT: Millis = 300;
 /** The pause before a retry. It is short, because the clerk may be holding locks. */
