@@ -1,5 +1,5 @@
 import type { NodeId } from '#harness';
-import { defineScenario, type KvStory, type StoryCall } from '#kit/lab4';
+import { defineScenario, matchClientRequests, type KvStory, type StoryCall } from '#kit/lab4';
 import { isNthSeed } from '#kit/wide';
 
 /** Long enough to ask each server, even for a clerk that waits 2 seconds for each reply. */
@@ -28,12 +28,15 @@ export default defineScenario({
       await story.until(() => story.isApplied(story.lastApplied('n1')), 1000);
     };
 
+    const hasNewClerk = isNthSeed(story, 5);
+    if (hasNewClerk) await startWithoutResult(story, 'c3');
     await story.put('c1');
     if (isNthSeed(story, 2)) for (let i = 0; i < 20; i++) await story.get('c1', SESSION_READ);
     await catchUp();
     const away = nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
     await story.put('c2');
     story.witness('minority', await readAt(story, 'n3'));
+    if (hasNewClerk) await readAt(story, 'n3', SESSION_READ, 'c3');
     // An ordinary read needs a majority, so n3 can't answer it.
     await readAt(story, 'n3', { within: 500 });
     // c1 reads a value that n3 doesn't have.
@@ -54,11 +57,24 @@ export default defineScenario({
   },
 });
 
-/** Has c1 read while it can reach only `server`. Returns whether the read succeeded. */
-async function readAt(story: KvStory, server: NodeId, options = SESSION_READ): Promise<boolean> {
-  const groups = [['c1'], story.otherServers(server)] as const;
+/** Starts a client whose clerk gets a chance to register, but sees no result. */
+async function startWithoutResult(story: KvStory, client: NodeId): Promise<void> {
+  story.startClients([client]);
+  const lost = story.nemesis.drop(matchClientRequests({ from: client }));
+  await story.get(client, { read: 'session', within: 1000 });
+  lost.lift();
+}
+
+/** Has a client read while it can reach only `server`. Returns whether the read succeeded. */
+async function readAt(
+  story: KvStory,
+  server: NodeId,
+  options = SESSION_READ,
+  client: NodeId = 'c1',
+): Promise<boolean> {
+  const groups = [[client], story.otherServers(server)] as const;
   const cut = story.nemesis.beginFault({ kind: 'halves', groups });
-  const { status } = await story.get('c1', options);
+  const { status } = await story.get(client, options);
   cut.end();
   return status === 'ok';
 }

@@ -89,4 +89,10 @@ testAnswers('lab4', [
     from: 'if (this.replica.lastApplied >= seen)',
     to: 'await this.askRaft(); $&',
   },
+  {
+    step: 'D3',
+    mistake: 'treats a session read at index 0 as an ordinary read',
+    from: 'if (seen !== undefined)',
+    to: 'if (seen)',
+  },
 ]);
