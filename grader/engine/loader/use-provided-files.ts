@@ -13,17 +13,23 @@ const readProvidedTexts = ({ givenFolder, given }: ProgramFolder): [string, stri
     readGivenFile(`labs/${given?.folder}/${file}`),
   ]);
 
+/** Maps the alias of each dependency that is one of the course's programs to its given entry. */
+const listForwardedEntries = (lower: Dependencies): Map<string, string> =>
+  new Map(
+    Object.entries(lower)
+      .filter(([, { entry }]) => isCourseFile(entry))
+      .map(([id, { given }]) => [`#${id}`, path.join(ROOT, 'labs', given.folder, 'index.ts')]),
+  );
+
 /**
  * If a dependency is one of the course's programs, such as the reference, the given `index.ts` has
  * to export that program. The original would import the files that happen to be in `labs/`.
  */
 const forwardEntries = (lower: Dependencies): [string, string][] =>
-  Object.entries(lower)
-    .filter(([, { entry }]) => isCourseFile(entry))
-    .map(([id, { given }]) => [
-      path.join(ROOT, 'labs', given.folder, 'index.ts'),
-      `export * from './types.ts';\nimport { start } from '#${id}';\nexport { start };\n`,
-    ]);
+  [...listForwardedEntries(lower)].map(([alias, file]) => [
+    file,
+    `export * from './types.ts';\nimport { start } from '${alias}';\nexport { start };\n`,
+  ]);
 
 /** The references export `parts`, so a lab that imports it must work on any other program too. */
 const EXPORT_PARTS = 'export const parts = { ...start };\n';
@@ -38,11 +44,15 @@ export function useProvidedFiles(
     const entry = path.join(givenFolder, 'index.ts');
     if (texts.has(entry)) texts.set(entry, texts.get(entry) + EXPORT_PARTS);
   }
+  const forwarded = listForwardedEntries(lower);
   return {
     name: 'course-files',
     setup(hooks) {
-      hooks.onResolve({ filter: /.*/ }, ({ path: specifier, kind, resolveDir }) => {
+      hooks.onResolve({ filter: /.*/ }, ({ path: specifier, kind, resolveDir, importer }) => {
         if (kind !== 'import-statement') return undefined;
+        // The course's own programs need the constants too, which not every dependency exports.
+        const entry = forwarded.get(specifier);
+        if (entry !== undefined && entry !== importer) return { path: entry };
         const target = resolveImport(specifier, resolveDir, programs);
         const file = target && findSuppliedFile(target, (name) => texts.has(name));
         // Students don't have to submit the provided files, so this file may not exist.
