@@ -39,6 +39,11 @@ async function leaveTail(
   const held = nemesis.hold(matchReplies('AppendEntries', answers));
   const isSaved = await replicate(story, five, more);
   await story.sleep(dice.between(5, 60));
+  // A call that starts on a slow clock times out late, so even 300 ms can outlast two elections.
+  const slow = nemesis.beginFault({ kind: 'skew', node: s1, rate: 0.2 });
+  const count = held.count;
+  await story.until(() => held.count > count, 150);
+  slow.end();
   lost.lift();
   held.lift();
   return { releaseAcks: () => held.release(), isSaved: acknowledged && isSaved && held.count > 0 };

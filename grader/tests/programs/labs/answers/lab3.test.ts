@@ -41,6 +41,12 @@ testAnswers('lab3', [
     to: "this.role !== 'candidate'",
   },
   {
+    step: 'A3',
+    mistake: 'keeps its vote when a reply has a newer term',
+    from: /this.observeTerm\(reply.term\);/g,
+    to: 'if (reply.term > this.currentTerm) { this.currentTerm = reply.term; this.stepDown(); }',
+  },
+  {
     step: 'B1',
     mistake: 'campaigns with an empty log',
     from: '...this.logEnd()',
@@ -93,6 +99,12 @@ testAnswers('lab3', [
     mistake: 'retries after it is deposed',
     from: "!this.isStill('leader', args.term)",
     to: 'false',
+  },
+  {
+    step: 'B3',
+    mistake: 'counts an acknowledgment from an earlier term',
+    from: "if (!this.isStill('leader', args.term)) return;",
+    to: "if (this.role !== 'leader') return; progress = this.progress.get(peer);",
   },
   {
     step: 'C3',
