@@ -12,6 +12,7 @@ export default defineScenario({
     refused: 'n1 rejected a request because its entry at prevLogIndex had a different term',
     cut: 'n1 truncated more entries than it received',
     replaced: 'n1 replaced entries with the same number of new ones',
+    older: 'n1 replaced entries with ones from an older term',
   },
   async run(story) {
     const { dice } = story;
@@ -42,6 +43,12 @@ export default defineScenario({
     story.witness('refused', other === false);
     await third.append(agreed + 1, 2);
     story.witness('replaced', third.isFollowed());
+
+    story.note("n3 wins term 4 with its old log, so entries from term 2 replace n1's newer ones.");
+    const fourth = new PuppetLeader(story, 'n3', 4, second.log);
+    await fourth.append(agreed + 2, 1);
+    await fourth.append(dice.integer(0, agreed + 1), fourth.log.length);
+    story.witness('older', fourth.isFollowed());
     await story.sleep(20);
   },
 });

@@ -53,6 +53,24 @@ testAnswers('lab3', [
     to: 'lastLogIndex: 0, lastLogTerm: 0',
   },
   {
+    step: 'B1',
+    mistake: 'keeps a conflicting entry from a newer term',
+    from: 'termAt(log, index) !== entry.term',
+    to: '(termAt(log, index) ?? 0) < entry.term',
+  },
+  {
+    step: 'B1',
+    mistake: 'refuses a longer log that ends in the same term',
+    from: /(\.lastLogIndex) >=/,
+    to: '$1 ===',
+  },
+  {
+    step: 'B2',
+    mistake: 'adds to nextIndex, up to the end of its log',
+    from: 'args.prevLogIndex + args.entries.length);',
+    to: 'Math.min(progress.nextIndex - 1 + args.entries.length, lastIndex(this.log)));',
+  },
+  {
     step: 'B2',
     mistake: 'adds to nextIndex on each success',
     from: 'args.prevLogIndex + args.entries.length);',
@@ -124,6 +142,12 @@ testAnswers('lab3', [
     mistake: 'hands over on any reply',
     from: 'progress.matchIndex < lastIndex(this.log)',
     to: 'false',
+  },
+  {
+    step: 'E2',
+    mistake: 'lets an old timeout end a later transfer',
+    from: 'if (this.transfer === transfer)',
+    to: '',
   },
   {
     step: 'E3',
