@@ -74,7 +74,10 @@ function buildVersions(lab: Lab, answers: readonly Answer[], file: string): stri
  * Returns the files that a student writes: first the skeletons, and then the program after each
  * answer.
  */
-export function buildPrograms(lab: Lab, answers = readAnswers(lab)): ProgramFiles[] {
+export function buildPrograms(
+  lab: Lab,
+  answers: readonly Answer[] = readAnswers(lab),
+): ProgramFiles[] {
   const changed = answers.flatMap(({ page }) => listDiffBlocks(page).map(({ file }) => file));
   const programs = Array.from({ length: answers.length + 1 }, () => new Map<string, string>());
   for (const file of new Set([...lab.parts.flatMap(({ files }) => files), ...changed]))
