@@ -8,6 +8,21 @@ import {
 import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
 
 const CLERKS = 46;
+const KEPT_SESSIONS = 20;
+
+/**
+ * Orders the clerks' calls so that each registration is followed by a call in the oldest session
+ * that must survive it. This tests the limit at every table size, in case eviction is batched.
+ */
+function interleaveOldest(clerks: readonly number[]): number[] {
+  const order: number[] = [];
+  for (const clerk of clerks) {
+    order.push(clerk);
+    const oldest = [...new Set(order.toReversed())][KEPT_SESSIONS - 1];
+    if (oldest !== undefined) order.push(oldest);
+  }
+  return order;
+}
 
 async function registerHundreds(story: KvStory): Promise<void> {
   story.startClients(['c2'], OVER_256);
@@ -57,9 +72,10 @@ export default defineScenario({
     await story.waitForLeader();
     const call = (clerk: number) =>
       isNthSeed(story, 3) ? story.get('c1', { clerk }) : story.put('c1', { clerk });
-    for (let clerk = 0; clerk < CLERKS; clerk++) await call(clerk);
+    const clerks = Array.from({ length: CLERKS }, (_, clerk) => clerk);
+    for (const clerk of isNthSeed(story, 7) ? interleaveOldest(clerks) : clerks) await call(clerk);
     // Go in reverse, so that the surviving sessions are used before new registrations evict them.
-    for (let clerk = CLERKS - 1; clerk >= 0; clerk--) await call(clerk);
+    for (const clerk of clerks.toReversed()) await call(clerk);
     story.witness('all');
     if (isNthSeed(story, 2)) await registerHundreds(story);
     if (isNthSeed(story, 4)) await registerInVain(story);

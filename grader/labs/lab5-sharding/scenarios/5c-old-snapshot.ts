@@ -25,10 +25,18 @@ export default defineScenario({
     old.lift();
     // c3 caches the current map, which will be stale by its next call.
     await story.append('c3');
+    const { g1 = [] } = story.serversOf(['g1']);
+    // In a group of three, one server misses this migration and learns of it from a snapshot.
+    const behind = g1[2];
+    const cut = behind === undefined ? undefined : story.nemesis.isolate(behind);
     await story.move(0, 'g2');
     await story.append('c1');
     await fillLog(story, 'c2', 'g1');
-    const { g1 = [] } = story.serversOf(['g1']);
+    if (cut) {
+      cut.end();
+      await story.waitForProgress(() => new Set(g1.map((id) => story.lastApplied(id))).size === 1);
+      await story.compareCopies();
+    }
     let isRestored = false;
     story.on('probe', ({ node, name }) => (isRestored ||= g1.includes(node) && name === 'restore'));
     story.crash(...g1);

@@ -3,6 +3,12 @@ import { testAnswers } from './shared-tests.ts';
 testAnswers('lab4', [
   { step: 'A3', mistake: 'polls every 3 seconds', from: 'Millis = 50', to: 'Millis = 3000' },
   {
+    step: 'A3',
+    mistake: 'replies not-leader after a long timeout',
+    from: "waiter.term) this.settle(index, { status: 'unknown' })",
+    to: "waiter.term) this.env.sleep(1500).then(() => waiter.tell({ status: 'not-leader' }))",
+  },
+  {
     step: 'B1',
     mistake: 'returns null for an empty string',
     from: 'answer: reply.answer',
@@ -56,6 +62,12 @@ testAnswers('lab4', [
     mistake: 'restarts the deadline after registering',
     from: 'reply = await this.retry(deadline',
     to: 'reply = await this.retry(this.env.now() + within',
+  },
+  {
+    step: 'C3',
+    mistake: 'evicts one session too many in a batch',
+    from: 'sessions.slice(-MAX_SESSIONS)',
+    to: 'sessions.length >= 2 * MAX_SESSIONS ? sessions.slice(MAX_SESSIONS + 1) : sessions',
   },
   {
     step: 'D2',

@@ -89,6 +89,12 @@ testAnswers('lab5', [
   },
   {
     step: 'C1',
+    mistake: 'prefers its old holdings to those in a snapshot',
+    from: 'this.holdings = data as Holdings;',
+    to: 'this.holdings = { ...data, ...this.holdings };',
+  },
+  {
+    step: 'C1',
     mistake: 'treats a repeated freeze as stale',
     from: 'num === held.num && !held.isFrozen',
     to: 'num === held.num',
