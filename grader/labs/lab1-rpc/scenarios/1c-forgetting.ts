@@ -25,6 +25,24 @@ async function setOwner(
 const copyFirstMessages = ({ nemesis }: BankStory, from: NodeId): { release(): void }[] =>
   ['note', 'request'].map((kind) => nemesis.holdCopy({ from, kind, times: 1 }));
 
+async function deliverLateCopies(story: BankStory, copies: { release(): void }[]): Promise<void> {
+  story.note('A late duplicate of the first request arrives from each client.');
+  for (const copy of copies) copy.release();
+  await story.sleep(100);
+}
+
+/** The pending calls' numbers cross from 9 to 10, where string order and numeric order differ. */
+async function retryManyAtOnce(story: BankStory): Promise<void> {
+  story.note('A new client makes four calls, and then ten at once whose replies are lost.');
+  story.addClients(['c5']);
+  for (let left = 4; left > 0; left--) await story.deposit('c5', 1);
+  const memos = Array.from({ length: 10 }, () => story.nextMemo());
+  story.dropReplies(memos);
+  const deposit = (memo: string) =>
+    story.call('c5', 'deposit', { memo, account: 'alice', amount: 1 }, { within: 600_000 });
+  await Promise.all(memos.map(deposit));
+}
+
 export default defineScenario({
   steps: ['C2'],
   points: 4,
@@ -83,9 +101,8 @@ export default defineScenario({
       answered.clear();
     }
     story.witness('much', length > 5e5);
-    story.note('A late duplicate of the first request arrives from each client.');
-    for (const copy of kept) copy.release();
-    await story.sleep(100);
+    await deliverLateCopies(story, kept);
     if (!isLongRun(story)) await executeOutOfOrder(story);
+    if (!isLongRun(story)) await retryManyAtOnce(story);
   },
 });

@@ -1,4 +1,8 @@
 import { COORDINATOR, defineScenario } from '#kit/lab2';
+import { seedNumber } from '#kit/wide';
+
+/** Just over the half second that a coordinator has to record a completed task. */
+const TIME_TO_RECORD = 510;
 
 export default defineScenario({
   steps: ['E1'],
@@ -10,12 +14,26 @@ export default defineScenario({
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;
-    const lengths = Array.from({ length: 24 }, () => dice.integer(200, 500));
-    story.startJob({ lengths, workers: 3 });
-    const enough = dice.integer(12, 18);
+    // In a lull, only long tasks are running, so no later completion triggers an overdue save.
+    const hasLull = seedNumber(story) % 2 === 0;
+    const lengths = Array.from({ length: hasLull ? dice.integer(5, 8) : 24 }, () =>
+      dice.integer(200, 500),
+    );
+    const longTasks = hasLull ? [1200, 1200, 1200] : [];
+    story.startJob({ lengths: [...lengths, ...longTasks], workers: 3 });
+    const enough = hasLull ? lengths.length : dice.integer(12, 18);
     await story.untilOrDone(() => story.mappedInputs.size >= enough);
-    story.witness('middle', story.mappedInputs.size < lengths.length);
+    if (hasLull) await story.sleep(TIME_TO_RECORD);
+    story.witness('middle', story.mappedInputs.size < lengths.length + longTasks.length);
     const down = dice.integer(10, 2000);
+    nemesis.crash(COORDINATOR, { for: down });
+    await story.sleep(down + 1);
+    // Some seeds stop here, because a second restart could rescue a stuck coordinator.
+    if (hasLull || seedNumber(story) % 8 === 1) return;
+
+    // Restart again, to check that new saves keep what was recorded before the first crash.
+    const more = story.mapRuns.length + story.workers.length + 1;
+    await story.untilOrDone(() => story.mapRuns.length >= more);
     nemesis.crash(COORDINATOR, { for: down });
     await story.sleep(down + 1);
   },

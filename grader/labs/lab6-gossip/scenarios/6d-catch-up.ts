@@ -10,7 +10,14 @@ export default defineScenario({
   witnesses: { back: 'the replica showed the last add that it had missed' },
   seeds: 3,
   async run(story) {
-    const [a, b] = await setUpReplicas(story, { allowsBacklog: false });
+    // With only one of its four peers up, a replica gets the fewest chances to catch up.
+    const hasOnePeer = seedNumber(story) % 3 === 1;
+    const [a, b, ...others] = await setUpReplicas(story, {
+      allowsBacklog: false,
+      ...(hasOnePeer && { replicas: 5 }),
+    });
+    // Bypass the nemesis, so that these replicas stay down when its faults end.
+    if (hasOnePeer) for (const node of others) story.world.beginFault({ kind: 'crash', node });
     story.nemesis.isolate(a);
     // As JSON, these characters take 6, 1 and 3 bytes.
     const filler = ['\u0001', '.', '\u8a9e'][seedNumber(story) % 3];

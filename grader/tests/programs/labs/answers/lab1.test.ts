@@ -14,6 +14,12 @@ testAnswers('lab1', [
     from: 'options?.within ?? DEADLINE',
     to: 'Math.min($&, DEADLINE)',
   },
+  {
+    step: 'A4',
+    mistake: 'wraps around to the first pause',
+    from: 'Math.min(2 * bound, MAX_BOUND)',
+    to: 'bound === MAX_BOUND ? FIRST_BOUND : $&',
+  },
   { step: 'B2', mistake: 'refuses nothing', from: '!service.offers(method)', to: 'false' },
   {
     step: 'B3',
@@ -29,6 +35,12 @@ testAnswers('lab1', [
   },
   { step: 'C2', mistake: 'lowers the watermark', from: 'Math.max(record.watermark, ', to: '(' },
   { step: 'C2', mistake: 'throws on a foreign ID', from: '.exec(id) ?? []', to: '.exec(id)' },
+  {
+    step: 'C2',
+    mistake: 'prunes by string comparison',
+    from: 'Number(number) >= watermark',
+    to: '$& && number >= String(watermark)',
+  },
   { step: 'D1', mistake: 'accepts an intent twice', from: 'findOwn(intents, name)', to: 'false' },
   {
     step: 'D1',

@@ -28,4 +28,16 @@ testAnswers('lab2', [
     from: 'this.maps.every(isCompleted)',
     to: '$& && this.maps.every((task) => task.runners === 0)',
   },
+  {
+    step: 'E1',
+    mistake: 'saves each completion one task late',
+    from: /(task.completedBy = worker;)([^]*save\(\{ memory \}\);)/,
+    to: '$2 $1',
+  },
+  {
+    step: 'E1',
+    mistake: 'loses records at a second restart',
+    from: /(completedBy: (journal.*),)([^]*map: this.maps.map).*/,
+    to: '$1 old: $2, $3((task) => (task.old ? null : task.completedBy)),',
+  },
 ]);

@@ -27,4 +27,10 @@ testAnswers('lab6', [
     from: 'this.isBehind(write.before)',
     to: "write.change.kind === 'remove' ? write.sequence > this.countOf(write.origin) + 1 : $&",
   },
+  {
+    step: 'D1',
+    mistake: 'sends one small batch per slow round',
+    from: /(INTERVAL: Millis =) 250([^]*)start \+ (WRITES_PER_MESSAGE)/,
+    to: '$1 900$2$3',
+  },
 ]);
