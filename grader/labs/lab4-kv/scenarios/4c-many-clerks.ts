@@ -24,9 +24,15 @@ function interleaveOldest(clerks: readonly number[]): number[] {
   return order;
 }
 
+/** The new clerks evict the second session of c1's first clerk, which must then open a third. */
 async function registerHundreds(story: KvStory): Promise<void> {
+  await story.put('c1');
   story.startClients(['c2'], OVER_256);
   await repeatInBatches(OVER_256, 4, (clerk) => story.put('c2', { clerk, key: `k${clerk % 4}` }));
+  await story.put('c1');
+  // The rule excuses a request that is sent at the same instant as `session-expired` arrives.
+  await story.sleep(10);
+  await story.put('c1');
 }
 
 /**

@@ -9,6 +9,12 @@ testAnswers('lab4', [
     to: "waiter.term) this.env.sleep(1500).then(() => waiter.tell({ status: 'not-leader' }))",
   },
   {
+    step: 'A3',
+    mistake: 'notices a lost term only once',
+    from: 'term !== waiter.term)',
+    to: '$& if ((this.lostTerm ??= waiter.term) === waiter.term)',
+  },
+  {
     step: 'B1',
     mistake: 'returns null for an empty string',
     from: 'answer: reply.answer',
@@ -68,6 +74,12 @@ testAnswers('lab4', [
     mistake: 'evicts one session too many in a batch',
     from: 'sessions.slice(-MAX_SESSIONS)',
     to: 'sessions.length >= 2 * MAX_SESSIONS ? sessions.slice(MAX_SESSIONS + 1) : sessions',
+  },
+  {
+    step: 'C3',
+    mistake: 'registers again only once',
+    from: 'this.clientId = undefined',
+    to: 'if ((this.expiries = (this.expiries ?? 0) + 1) === 1) $&',
   },
   {
     step: 'D2',
