@@ -1,15 +1,23 @@
 import { testAnswers } from './shared-tests.ts';
 
 testAnswers('lab2', [
-  { step: 'A1', mistake: 'drops empty values', from: 'lists[job', to: 'if (value) $&' },
+  {
+    step: 'A1',
+    killer: '2a-first-job',
+    mistake: 'drops empty values',
+    from: 'lists[job',
+    to: 'if (value) $&',
+  },
   {
     step: 'B1',
+    killer: '2b-parallel-maps',
     mistake: 'runs a map task three times',
     from: 'task.completedBy = worker',
     to: 'if (task.index !== 1 || (task.runs = (task.runs ?? 0) + 1) === 3) $&',
   },
   {
     step: 'B2',
+    killer: '2b-late-barrier',
     mistake: 'divides the reduce tasks up front',
     from: /chooseTask\(\);([^]*)await Promise.all/,
     to: `mayReduce()
@@ -18,24 +26,28 @@ testAnswers('lab2', [
   },
   {
     step: 'C1',
+    killer: '2c-crash-during-map',
     mistake: 'reassigns only map tasks',
     from: '< SILENCE',
     to: '$& || this.mayReduce()',
   },
   {
     step: 'D1',
+    killer: '2d-slow-map',
     mistake: 'waits for the slower copy',
     from: 'this.maps.every(isCompleted)',
     to: '$& && this.maps.every((task) => task.runners === 0)',
   },
   {
     step: 'E1',
+    killer: '2e-restart-in-maps',
     mistake: 'saves each completion one task late',
     from: /(task.completedBy = worker;)([^]*save\(\{ memory \}\);)/,
     to: '$2 $1',
   },
   {
     step: 'E1',
+    killer: '2e-restart-in-maps',
     mistake: 'loses records at a second restart',
     from: /(completedBy: (journal.*),)([^]*map: this.maps.map).*/,
     to: '$1 old: $2, $3((task) => (task.old ? null : task.completedBy)),',

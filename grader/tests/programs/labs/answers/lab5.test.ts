@@ -3,6 +3,7 @@ import { testAnswers } from './shared-tests.ts';
 testAnswers('lab5', [
   {
     step: 'A1',
+    killer: '5a-few-moves',
     mistake: 'assumes that a map with the right groups is balanced',
     from: 'const slots:',
     to: `const owners = new Set(shards);
@@ -11,6 +12,7 @@ testAnswers('lab5', [
   },
   {
     step: 'A3',
+    killer: '5a-old-map',
     mistake: 'gives up after three unknown reads',
     from: "if (outcome.status === 'unknown') continue;",
     to: `this.failures = outcome.status === 'ok' ? 0 : this.failures + 1;
@@ -19,6 +21,7 @@ testAnswers('lab5', [
   },
   {
     step: 'B1',
+    killer: '5b-static',
     mistake: 'omits empty shards from the snapshot',
     from: 'return this.holdings;',
     to: `const all = Object.entries(this.holdings);
@@ -26,37 +29,49 @@ testAnswers('lab5', [
   },
   {
     step: 'B1',
+    killer: '5b-static',
     mistake: 'confirms an install before it commits',
     from: "this.submit({ step: 'install', ...args })",
     to: "(void $&, { status: 'ok' })",
   },
   {
     step: 'B2',
+    killer: '5b-old-map',
     mistake: 'reads its first map without a deadline',
     from: 'const server = this',
     to: 'if (this.configs.newest.num === 0) await this.configs.read(); $&',
   },
   {
     step: 'B2',
+    killer: '5b-old-map',
     mistake: 'keeps its map after a timeout',
     from: 'if (reply === undefined) this.refreshMap();',
     to: '',
   },
-  { step: 'B2', mistake: 'asks only the first server', from: 'place % servers.length', to: '0' },
+  {
+    step: 'B2',
+    killer: '5b-old-map',
+    mistake: 'asks only the first server',
+    from: 'place % servers.length',
+    to: '0',
+  },
   {
     step: 'B3',
+    killer: '5b-lost-reply',
     mistake: 'rejects a repeated freeze',
     from: 'num === held.num ? held.state : undefined',
     to: 'undefined',
   },
   {
     step: 'B3',
+    killer: '5b-three-in-a-row',
     mistake: 'hands over an old frozen copy',
     from: 'num === held.num ? held.state : undefined',
     to: 'held.state',
   },
   {
     step: 'B3',
+    killer: '5b-three-in-a-row',
     mistake: 'moves shards after losing a race',
     from: 'if (!(await this.configs.create(next))) continue;',
     to: `if (!(await this.configs.create(next))) {
@@ -66,18 +81,21 @@ testAnswers('lab5', [
   },
   {
     step: 'B4',
+    killer: '5b-names',
     mistake: "puts the server's ID into a client ID",
     from: 'this.id = group.id',
     to: 'this.id = env.id',
   },
   {
     step: 'B5',
+    killer: '5b-lost-reply',
     mistake: 'drops the data during the freeze',
     from: '{ ...held, num, isFrozen: true }',
     to: '{ state: null, num, isFrozen: true }',
   },
   {
     step: 'B5',
+    killer: '5b-lost-reply',
     mistake: 'skips the ownership check for a retried get',
     from: 'const shard = shardOf(request.operation.key);',
     to: `$&
@@ -89,48 +107,56 @@ testAnswers('lab5', [
   },
   {
     step: 'C1',
+    killer: '5c-old-snapshot',
     mistake: 'prefers its old holdings to those in a snapshot',
     from: 'this.holdings = data as Holdings;',
     to: 'this.holdings = { ...data, ...this.holdings };',
   },
   {
     step: 'C1',
+    killer: '5c-old-snapshot',
     mistake: 'treats a repeated freeze as stale',
     from: 'num === held.num && !held.isFrozen',
     to: 'num === held.num',
   },
   {
     step: 'C1',
+    killer: '5c-old-snapshot',
     mistake: 'deletes for any number',
     from: 'held?.isFrozen && num === held.num',
     to: 'held?.isFrozen',
   },
   {
     step: 'C1',
+    killer: '5c-old-snapshot',
     mistake: 'rejects a repeated install',
     from: "case 'install':",
     to: "$& if (held && num <= held.num) return { status: 'unknown' };",
   },
   {
     step: 'C1',
+    killer: '5c-old-snapshot',
     mistake: 'installs an old state over a frozen one',
     from: 'held && num <= held.num',
     to: '$& && !(held.isFrozen && held.state)',
   },
   {
     step: 'C2',
+    killer: '5c-switched-off',
     mistake: 'looks for the completion record only once',
     from: /while \(true\)( \{\s+for \(const server[^]*?)(await this.configs.hasMoved)/,
     to: 'for (let round = 0; ; round++)$1 round === 0 && $2',
   },
   {
     step: 'D1',
+    killer: '5d-transfers',
     mistake: 'lets a get ignore a lock',
     from: 'if (lock) return',
     to: "if (lock && request.operation.op !== 'get') return",
   },
   {
     step: 'D2',
+    killer: '5d-lost-decision',
     mistake: 'runs a committed transaction again',
     from: "if (earlier === 'abort') {",
     to: `if (earlier === 'commit') {
@@ -141,20 +167,35 @@ testAnswers('lab5', [
   },
   {
     step: 'D2',
+    killer: '5d-lost-decision',
     mistake: 'sends abort at the deadline',
     from: 'if (earlier === undefined) return',
     to: 'if (earlier === undefined) void this.notifyAll(id, shards, false, Infinity); $&',
   },
-  { step: 'D2', mistake: 'ignores an earlier abort', from: "earlier === 'abort'", to: 'false' },
   {
     step: 'D2',
+    killer: '5d-lost-decision',
+    mistake: 'ignores an earlier abort',
+    from: "earlier === 'abort'",
+    to: 'false',
+  },
+  {
+    step: 'D2',
+    killer: '5d-lost-decision',
     mistake: 'takes unknown for success',
     from: "if (outcome.status === 'ok') return outcome.answer;",
     to: 'return outcome.answer ?? null;',
   },
-  { step: 'D2', mistake: 'reuses IDs after a restart', from: 'env.random()', to: '0' },
   {
     step: 'D2',
+    killer: '5d-lost-decision',
+    mistake: 'reuses IDs after a restart',
+    from: 'env.random()',
+    to: '0',
+  },
+  {
+    step: 'D2',
+    killer: '5d-lost-decision',
     mistake: 'records the decision without a deadline',
     from: ', { within: deadline - this.env.now() }',
     to: '',

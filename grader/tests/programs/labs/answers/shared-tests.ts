@@ -29,8 +29,8 @@ const toCode = (program) =>
     .map((text) => transformSync(text, { loader: 'ts', minifyWhitespace: true }).code)
     .join('');
 
-/** A mistake that a step must catch, as an edit to the program after that step. */
-type Mistake = { step: string; mistake: string; from: string | RegExp; to: string };
+/** An edit to the program after a step, which that step's scenario `killer` must catch. */
+type Mistake = { step: string; killer: string; mistake: string; from: string | RegExp; to: string };
 
 export function testAnswers(labId: string, mistakes: Mistake[] = []) {
   const lab = LABS.find(({ id }) => id === labId);
@@ -92,10 +92,10 @@ export function testAnswers(labId: string, mistakes: Mistake[] = []) {
     ).toEqual([]);
   });
 
-  async function findFailure(folder, steps, isFailure = (_verdict) => true) {
+  async function findFailure(folder, steps) {
     for (const id of listOwnScenarios(steps)) {
       const [failure] = await listFailures(folder, [id]);
-      if (failure && isFailure(failure.verdict)) return failure;
+      if (failure) return failure;
     }
   }
 
@@ -118,11 +118,12 @@ export function testAnswers(labId: string, mistakes: Mistake[] = []) {
     expect(await findFailure(folders[index], steps)).toBeDefined();
   });
 
-  test.each(mistakes)('$step catches: $mistake', async ({ step, mistake, from, to }) => {
+  test.each(mistakes)('$step catches: $mistake', async ({ step, killer, mistake, from, to }) => {
     const { steps, index } = cases.find(({ id }) => id === step);
     const edited = editSources(Object.fromEntries(programs[index + 1]), from, to);
     const folder = path.join(root, mistake.replaceAll(/\W+/g, '-'));
     writeProgram(lab, folder, new Map(Object.entries(edited)));
-    expect(await findFailure(folder, steps, (verdict) => verdict === 'fail')).toBeDefined();
+    expect(listOwnScenarios(steps)).toContain(killer);
+    expect(await listFailures(folder, [killer])).toMatchObject([{ verdict: 'fail' }]);
   });
 }
