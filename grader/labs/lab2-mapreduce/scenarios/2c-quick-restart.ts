@@ -13,10 +13,13 @@ export default defineScenario({
   async run(story) {
     const { dice, nemesis } = story;
     const lengths = Array.from({ length: 9 }, () => dice.integer(80, 200));
-    story.startJob({ lengths, reducers: 3, workers: 3 });
+    // A late crash makes a fetch time out. With only one reduce task, nothing else notices the
+    // loss first, so the retry finds the output missing.
+    const isLate = story.vary('late crash', [false, true]);
+    story.startJob({ lengths, reducers: isLate ? 1 : 3, workers: 3 });
     const victim = dice.pick(story.workers);
     const hasOutput = () => story.mapRuns.some(({ node, isEnded }) => node === victim && isEnded);
-    const enough = dice.integer(3, 8);
+    const enough = isLate ? lengths.length : dice.integer(3, 8);
     await story.untilOrDone(() => hasOutput() && story.mappedInputs.size >= enough);
     story.witness('quick', hasOutput() && !story.isDone);
     const down = dice.integer(5, 90);

@@ -32,6 +32,13 @@ testAnswers('lab2', [
     to: '$& || this.mayReduce()',
   },
   {
+    step: 'C2',
+    killer: '2c-quick-restart',
+    mistake: 'relays missing output as empty',
+    from: 'return text ?? null',
+    to: "return text ?? '[]'",
+  },
+  {
     step: 'D1',
     killer: '2d-slow-map',
     mistake: 'waits for the slower copy',

@@ -10,6 +10,16 @@ testAnswers('lab7', [
   },
   {
     step: 'B',
+    killer: '7b-short-lives',
+    mistake: 'accepting the same value again does not save the higher ballot',
+    from: /(private load\(.*\s+return )([^]*private save\(.*)/,
+    to: `cache = new Map(); $1 this.cache.get(key) ?? $2
+      const { promised, accepted } = this.load(key);
+      this.cache.set(key, state);
+      if (!isLower(promised, state.promised) && accepted?.value === state.accepted?.value) return;`,
+  },
+  {
+    step: 'B',
     killer: '7b-two-sides',
     mistake: 'the backoff after a rejection has no cap',
     from: 'Math.min(2 * backoff, MAX_BACKOFF)',
