@@ -6,6 +6,8 @@ import { expect, test } from 'vitest';
 import {
   applyPage,
   formatAnswerPage,
+  listDiffBlocks,
+  listShownHunks,
   parseAnswerPage,
 } from '../../../engine/answers/answer-page.ts';
 import { fillPage } from '../../../tools/answers/fill-page.ts';
@@ -42,6 +44,15 @@ test('a saved page reproduces any change, whatever the order of its pieces', () 
 
 test("a page doesn't apply to different code", () => {
   expect(applyPage(fill(block('a.ts'), 'a\nb\n', 'a\nc\n'), 'a.ts', 'x\nb\n')).toBeUndefined();
+});
+
+test.each([
+  ['a\n\nb\n', 0],
+  ['a\n}\nb\n', 1],
+  ['a\n', 1],
+])('only a change to blank lines is hidden: %j', (after, count) => {
+  const page = fill(block('a.ts'), 'a\nb\n', after);
+  expect(listDiffBlocks(page).flatMap(listShownHunks)).toHaveLength(count);
 });
 
 test.each([
