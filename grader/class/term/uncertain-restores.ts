@@ -75,14 +75,16 @@ function askAboutRestoredEntry(ledger: Ledger): string[] {
 /** Asks once if an attempt that may have been undone counts instead of one that is new. */
 function askAboutUndoneEntries(ledger: Ledger): string[] {
   const { possiblyUndoneEntries = [], entries, runCount } = ledger;
-  const added = entries.filter(({ firstRun }) => firstRun === runCount);
-  const entry = entries.find(
-    ({ number, lab, owners, lastRun }) =>
-      possiblyUndoneEntries.includes(number) &&
-      lastRun < runCount &&
-      isCounted(ledger, number) &&
-      added.some((other) => other.lab === lab && other.owners.some((id) => owners.includes(id))),
-  );
+  const added = entries.filter(({ firstRun, digest }) => firstRun === runCount && digest !== '');
+  const entry = entries.find(({ number, lab, owners, lastRun }) => {
+    if (!possiblyUndoneEntries.includes(number) || lastRun === runCount) return false;
+    const rivals = added.filter(
+      (other) => other.lab === lab && other.owners.some((id) => owners.includes(id)),
+    );
+    // Both attempts can count, if they are for different parts of the lab.
+    const isRivalCounted = rivals.some((rival) => isCounted(ledger, rival.number));
+    return rivals.length > 0 && !isRivalCounted && isCounted(ledger, number);
+  });
   if (!entry) return [];
   ledger.possiblyUndoneEntries = undefined;
   return [

@@ -111,7 +111,11 @@ test.skipIf(isWindows)('Ctrl-C during the second look preserves the exit code', 
     'MIN_SEARCH_MS = 2000',
     'MIN_SEARCH_MS = 600_000',
   );
-  course.change('grader/cli/commands/grade/grade-request.ts', 'allowsSecondLook(flags)', 'true');
+  course.change(
+    'grader/cli/commands/grade/grade-request.ts',
+    'allowsSecondLook(flags, isOwnCode)',
+    'true',
+  );
   course.change(CLIENT, /$/, '// Other code turns the part green again.\n');
   const grading = course.start(['grade', 'lab1a', '--jobs', '1']);
   grading.stderr?.on('data', (data: Buffer) => {
