@@ -44,6 +44,13 @@ testAnswers('lab1', [
     to: 'await env.sleep(1); $&',
   },
   {
+    step: 'B4',
+    killer: '1b-ghost',
+    mistake: 'keeps only 1,024 results',
+    from: 'results.set(id, result);',
+    to: '$& if (results.size > 1024) results.delete(results.keys().next().value);',
+  },
+  {
     step: 'C1',
     killer: '1c-torn-moment',
     mistake: 'finds an inherited result',
