@@ -1,5 +1,5 @@
 import { reachAgreement, lastIndexOnDisk, defineScenario, type RaftStory } from '#kit/lab3';
-import { seedNumber } from '#kit/wide';
+import { isNthSeed, seedNumber } from '#kit/wide';
 
 /** The number of entries by which the logs diverge. */
 const MANY = 60;
@@ -27,7 +27,8 @@ export default defineScenario({
   async run(story) {
     const { dice, nemesis } = story;
     story.startServers(5);
-    await reachAgreement(story);
+    // Without this command, later leaders have no entry of the conflicting term to look for.
+    if (!isNthSeed(story, 3)) await reachAgreement(story);
     const old = (await story.waitForLeader()) ?? '';
     const [friend = '', ...others] = dice.shuffled(story.otherServers(old));
     const own = seedNumber(story) % 2 === 1 ? MANY : 0;
@@ -36,8 +37,9 @@ export default defineScenario({
     );
     const term = story.leaderTerm();
     nemesis.beginFault({ kind: 'halves', groups: [[old, friend], others] });
+    const base = lastIndexOnDisk(story, old);
     await proposeBatch(story, old, own);
-    await story.until(() => lastIndexOnDisk(story, friend) > own, 2000);
+    await story.until(() => lastIndexOnDisk(story, friend) >= base + own, 2000);
     const theirs = lastIndexOnDisk(story, friend);
 
     const leader = await story.waitForLeader({ above: term, among: others });
@@ -45,7 +47,7 @@ export default defineScenario({
     if (leader !== undefined) await proposeBatch(story, leader, MANY);
     await reachAgreement(story, 3);
     const apart = story.isAppliedBy(MANY, 3) && !story.isAppliedBy(MANY, 4);
-    story.witness('parted', apart && theirs > MANY);
+    story.witness('parted', apart && theirs >= MANY);
     story.witness('behind', apart && theirs < MANY);
 
     story.note(`The network heals, but ${leader} is cut off. Its successor has a long log.`);

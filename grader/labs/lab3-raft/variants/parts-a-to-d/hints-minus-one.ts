@@ -10,8 +10,11 @@ const explicit: typeof raftDecisions = {
   ...raftDecisions,
   conflictHint(log, prevLogIndex) {
     const conflictTerm = termAt(log, prevLogIndex);
-    return conflictTerm === undefined
-      ? { conflictTerm: NONE, conflictIndex: lastIndex(log) + 1 }
+    if (conflictTerm === undefined)
+      return { conflictTerm: NONE, conflictIndex: lastIndex(log) + 1 };
+    const hasMoreToSkip = termAt(log, prevLogIndex - 1) === conflictTerm;
+    return hasMoreToSkip
+      ? raftDecisions.conflictHint(log, prevLogIndex)
       : { conflictTerm, conflictIndex: NONE };
   },
   afterRefusal(log, progress, prevLogIndex, { conflictTerm = NONE, conflictIndex = NONE }) {

@@ -151,6 +151,13 @@ testAnswers('lab3', [
     to: "if (this.role !== 'leader') return; progress = this.progress.get(peer);",
   },
   {
+    step: 'B4',
+    killer: '3b-back-up',
+    mistake: 'does not say where the conflicting term starts',
+    from: 'return { conflictTerm, conflictIndex };',
+    to: 'return { conflictTerm };',
+  },
+  {
     step: 'C3',
     killer: '3c-thrift',
     mistake: 'sends again after every success',
