@@ -1,4 +1,28 @@
-import { defineScenario, watchCopies, writeUntilSnapshot } from '#kit/lab4';
+import { matchReplies, snapshotIndexOnDisk } from '#kit/lab3';
+import { defineScenario, watchCopies, writeUntilSnapshot, type KvStory } from '#kit/lab4';
+
+const MAX_LOG = 60;
+
+/**
+ * Makes enough calls to fill a log. `log-stays-short` allows 100 ms to save a snapshot, in which
+ * more calls could trigger an overdue one. So the first call beyond the limit commits slowly.
+ */
+async function fillLog(story: KvStory, call: () => Promise<unknown>): Promise<void> {
+  let hasStalled = false;
+  for (let i = 0; i < 90; i++) {
+    const leader = story.leader();
+    const length = leader ? story.lastApplied(leader) - snapshotIndexOnDisk(story, leader) : 0;
+    const outcome = call();
+    if (leader && length > MAX_LOG && !hasStalled) {
+      hasStalled = true;
+      const replies = story.nemesis.hold(matchReplies('AppendEntries', { to: leader }));
+      await story.sleep(120);
+      replies.lift();
+      replies.release();
+    }
+    await outcome;
+  }
+}
 
 export default defineScenario({
   steps: ['C1'],
@@ -40,7 +64,7 @@ export default defineScenario({
       () => story.cas('c1', 'other', 'never', { key: 'k0' }),
       undefined,
     ]);
-    if (repeat) for (let i = 0; i < 90; i++) await repeat();
+    if (repeat) await fillLog(story, repeat);
     // Compaction must also continue after a restart.
     if (!story.vary('restart', [false, false, false, true])) return;
     story.crash(away);

@@ -23,6 +23,20 @@ testAnswers('lab4', [
     to: '$& if ((this.lostTerm ??= waiter.term) === waiter.term)',
   },
   {
+    step: 'A3',
+    killer: '4a-nobody-waits',
+    mistake: 'polls every second and ignores the term',
+    from: /Millis = 50(.*) \|\| term !== waiter.term/s,
+    to: 'Millis = 1000$1',
+  },
+  {
+    step: 'A3',
+    killer: '4a-nobody-waits',
+    mistake: 'polls every second and forgets a replaced waiter',
+    from: /Millis = 50(.*)this.settle\(proposed.index, [^;]*;/s,
+    to: 'Millis = 1000$1',
+  },
+  {
     step: 'B1',
     killer: '4b-finds-the-leader',
     mistake: 'returns null for an empty string',
@@ -63,6 +77,13 @@ testAnswers('lab4', [
     mistake: 'keeps only 19 sessions',
     from: 'sequenceNum, answer }]',
     to: '$&.slice(-19)',
+  },
+  {
+    step: 'C1',
+    killer: '4c-short-log',
+    mistake: 'keeps one applied entry too many',
+    from: '>= MAX_LOG / 2',
+    to: '> MAX_LOG + 1',
   },
   {
     step: 'C2',
