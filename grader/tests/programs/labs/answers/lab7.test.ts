@@ -3,6 +3,13 @@ import { testAnswers } from './shared-tests.ts';
 testAnswers('lab7', [
   {
     step: 'B',
+    killer: '7b-two-sides',
+    mistake: 'a proposer ignores the ballot in a rejection',
+    from: 'Math.max(rival.round, ',
+    to: 'Math.max(0, ',
+  },
+  {
+    step: 'B',
     killer: '7b-short-lives',
     mistake: 'a proposer relies on a message to itself to save its ballot',
     from: 'this.onPrepare({ key, ballot });',
