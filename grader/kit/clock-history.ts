@@ -25,6 +25,12 @@ export class ClockHistory {
     return Math.max(1, ...this.#ratesSince(since));
   }
 
+  /** The latest end of a sleep of `length` that began during a past period with a slow clock. */
+  slowSleepEnd(length: Millis): Millis {
+    const slow = this.#pastRates.filter(({ rate }) => rate < 1);
+    return Math.max(0, ...slow.map(({ rate, until }) => until + length / rate));
+  }
+
   #ratesSince(since: Millis): readonly number[] {
     // Include rates that ended exactly at `since`: a sleep may have begun in the same instant.
     const past = this.#pastRates.filter(({ until }) => until >= since).map(({ rate }) => rate);

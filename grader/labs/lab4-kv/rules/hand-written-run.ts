@@ -62,8 +62,9 @@ export class HandWrittenKvRun extends HandWrittenRpcRun {
     clients: readonly NodeId[] = ['c1', 'c2', 'c3'],
     servers: readonly NodeId[] = SERVERS,
     ruleBook = rulesForSelfAssignedIds,
+    options = {},
   ) {
-    super(omitRaftMonitors(ruleBook), {});
+    super(omitRaftMonitors(ruleBook), options);
     this.#ruleBook = ruleBook;
     for (const node of servers) this.start(node).probe(node, 'servers', servers);
     for (const node of clients) this.start(node).probe(node, 'clerks', 2);

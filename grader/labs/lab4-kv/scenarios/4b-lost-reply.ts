@@ -32,6 +32,11 @@ export default defineScenario({
       await story.put('c1', { within: 200 });
       lostRequests.lift();
     }
+    if (isNthSeed(story, 7)) {
+      // This session is newer than c1's, but will be the least recently used when the table is full.
+      story.startClients(['c4']);
+      await story.put('c4');
+    }
     await story.put('c2', {}, '');
     const loss = story.nemesis.drop(
       matchClientReplies({ to: 'c1', where: ({ status }) => status === 'ok' }),

@@ -1,5 +1,6 @@
 import { matchReplies, snapshotIndexOnDisk } from '#kit/lab3';
 import { defineScenario, watchCopies, writeUntilSnapshot, type KvStory } from '#kit/lab4';
+import { isNthSeed } from '#kit/wide';
 
 const MAX_LOG = 60;
 
@@ -40,9 +41,14 @@ export default defineScenario({
     watchCopies(story);
     const leader = await story.waitForLeader();
     if (leader === undefined) return;
-    const [away = ''] = story.otherServers(leader);
+    const isLeaderAway = isNthSeed(story, 5);
+    const [away = ''] = isLeaderAway ? [leader] : story.otherServers(leader);
     for (let i = 0; i < 7; i++) await story.put('c1', { key: `k${i}` });
-    const cut = nemesis.isolate(away);
+    const cut = isLeaderAway
+      ? nemesis.beginFault({ kind: 'halves', groups: [[away], story.otherServers(away)] })
+      : nemesis.isolate(away);
+    // A snapshot will skip this request's index, and the request still needs a reply.
+    const waiting = isLeaderAway && story.askGet('c1', away, 8000);
     const write = async (client: string, keys = 'k'): Promise<void> => {
       for (let i = 0; i < 40; i++) {
         const options = { key: `${keys}${i % 7}` };
@@ -51,11 +57,14 @@ export default defineScenario({
       }
     };
     await Promise.all([write('c1'), write('c2')]);
-    await writeUntilSnapshot(story, [leader], () => story.put('c1', { key: 'other0' }));
+    await writeUntilSnapshot(story, [story.leader() ?? leader], () =>
+      story.put('c1', { key: 'other0' }),
+    );
     story.on('probe', ({ node, name }) => {
       if (node === away && name === 'restore') story.witness('installed');
     });
     cut.end();
+    if (waiting) await waiting;
     await write('c1', 'other');
     // Operations that change nothing are log entries too.
     const repeat = story.vary('no change', [

@@ -1,6 +1,6 @@
 import { testAnswers } from './shared-tests.ts';
 
-testAnswers('lab4', [
+const mistakes = [
   {
     step: 'A3',
     killer: '4a-nobody-waits',
@@ -35,6 +35,13 @@ testAnswers('lab4', [
     mistake: 'polls every second and forgets a replaced waiter',
     from: /Millis = 50(.*)this.settle\(proposed.index, [^;]*;/s,
     to: 'Millis = 1000$1',
+  },
+  {
+    step: 'A3',
+    killer: '4a-another-in-its-place',
+    mistake: 'reuses its tags after a restart',
+    from: 'this.env.random()',
+    to: '(this.count = (this.count ?? 0) + 1)',
   },
   {
     step: 'B1',
@@ -77,6 +84,22 @@ testAnswers('lab4', [
     mistake: 'keeps only 19 sessions',
     from: 'sequenceNum, answer }]',
     to: '$&.slice(-19)',
+  },
+  {
+    step: 'B3',
+    killer: '4b-lost-reply',
+    mistake: 'evicts the session that was created first',
+    from: '[...others, { clientId, sequenceNum, answer }]',
+    to: `last
+      ? state.sessions.map((call) => (call === last ? { clientId, sequenceNum, answer } : call))
+      : $&.slice(-20)`,
+  },
+  {
+    step: 'C1',
+    killer: '4c-short-log',
+    mistake: 'drops its waiters when it restores a snapshot',
+    from: 'this.machine.restore(',
+    to: 'this.waiting.clear(); $&',
   },
   {
     step: 'C1',
@@ -165,4 +188,13 @@ testAnswers('lab4', [
     from: 'if (seen !== undefined)',
     to: 'if (seen)',
   },
-]);
+];
+
+const choices = ['A3', 'D1'].map((step) => ({
+  step,
+  choice: `leaves overwritten requests to a slow poll in ${step}`,
+  from: /Millis = 50;(.*)(this.settle\(index, isMine)/s,
+  to: 'Millis = 1500;$1if (isMine) $2',
+}));
+
+testAnswers('lab4', mistakes, choices);

@@ -32,7 +32,10 @@ const toCode = (program) =>
 /** An edit to the program after a step, which that step's scenario `killer` must catch. */
 type Mistake = { step: string; killer: string; mistake: string; from: string | RegExp; to: string };
 
-export function testAnswers(labId: string, mistakes: Mistake[] = []) {
+/** An edit that the assignment allows, so the step must still pass. */
+type Choice = { step: string; choice: string; from: string | RegExp; to: string };
+
+export function testAnswers(labId: string, mistakes: Mistake[] = [], choices: Choice[] = []) {
   const lab = LABS.find(({ id }) => id === labId);
   const answers = readAnswers(lab);
   const programs = buildPrograms(lab);
@@ -118,12 +121,22 @@ export function testAnswers(labId: string, mistakes: Mistake[] = []) {
     expect(await findFailure(folders[index], steps)).toBeDefined();
   });
 
-  test.each(mistakes)('$step catches: $mistake', async ({ step, killer, mistake, from, to }) => {
+  function writeEdited(name, { step, from, to }) {
     const { steps, index } = cases.find(({ id }) => id === step);
     const edited = editSources(Object.fromEntries(programs[index + 1]), from, to);
-    const folder = path.join(root, mistake.replaceAll(/\W+/g, '-'));
+    const folder = path.join(root, name.replaceAll(/\W+/g, '-'));
     writeProgram(lab, folder, new Map(Object.entries(edited)));
-    expect(listOwnScenarios(steps)).toContain(killer);
+    return { folder, scenarios: listOwnScenarios(steps) };
+  }
+
+  test.each(mistakes)('$step catches: $mistake', async ({ killer, mistake, ...edit }) => {
+    const { folder, scenarios } = writeEdited(mistake, edit);
+    expect(scenarios).toContain(killer);
     expect(await listFailures(folder, [killer])).toMatchObject([{ verdict: 'fail' }]);
+  });
+
+  test.each(choices)('$step allows: $choice', async ({ choice, ...edit }) => {
+    const { folder, scenarios } = writeEdited(choice, edit);
+    expect(await listFailures(folder, scenarios)).toEqual([]);
   });
 }
