@@ -9,7 +9,7 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['sends-heartbeats', 'few-messages'],
   // Two followers need 200 heartbeats in 5 s. Allow about double, for programs that resend some.
-  options: { messages: 450, twins: 20 },
+  options: { messages: 450, twins: 20, lateHeartbeats: 30 },
   finalCheck: { skip: 'its messages would count toward the limit, and there are no faults' },
   witnesses: { quiet: 'one server stayed leader for five seconds' },
   async run(story) {

@@ -1,8 +1,39 @@
-import { matchReplies, defineScenario, witnessApplied } from '#kit/lab3';
+import type { Intervention, NodeId } from '#harness';
+import { matchReplies, defineScenario, witnessApplied, type RaftStory } from '#kit/lab3';
+import { seedNumber } from '#kit/wide';
 
 const ANSWERS = 8;
 const COMMANDS = 25;
 const BYTES = 800;
+
+const holdSuccess = ({ nemesis }: RaftStory, from: NodeId): Intervention =>
+  nemesis.hold(matchReplies('AppendEntries', { from, times: 1, where: ({ success }) => success }));
+
+/** Proposes the same bytes in fewer commands, so that the late replies beat a 300 ms timeout. */
+async function delayBriefly(story: RaftStory, leader: NodeId): Promise<void> {
+  story.note('Two replies from each follower are delayed.');
+  const pairs: Intervention[][] = [];
+  // One follower at a time, so that the leader keeps hearing from a majority.
+  for (const follower of story.otherServers(leader)) {
+    const pair = [holdSuccess(story, follower), holdSuccess(story, follower)];
+    await story.until(() => pair.every(({ count }) => count === 1), 1000);
+    pairs.push(pair);
+  }
+  const commands = Array.from({ length: COMMANDS / 5 }, () =>
+    story.nextCommand().padEnd(5 * BYTES, '.'),
+  );
+  for (const command of commands) {
+    await story.propose(leader, command);
+    await story.sleep(10);
+  }
+  await story.until(() => story.isApplied(commands.at(-1) ?? '', [leader]), 2000);
+  await story.sleep(10);
+  story.note('The delayed replies arrive, a heartbeat interval apart.');
+  for (const n of [0, 1]) {
+    for (const pair of pairs) pair[n]?.release();
+    await story.sleep(50);
+  }
+}
 
 export default defineScenario({
   steps: ['B3'],
@@ -21,19 +52,15 @@ export default defineScenario({
     agreed: 'all servers applied all commands',
   },
   async run(story) {
-    const { dice, nemesis } = story;
+    const { dice } = story;
     story.startServers(3);
     await story.proposeToLeader();
     await story.until(() => story.isApplied(1), 1000);
     const leader = (await story.waitForLeader()) ?? '';
+    if (seedNumber(story) % 4 === 0) return delayBriefly(story, leader);
     const follower = dice.pick(story.otherServers(leader));
     story.note(`The next replies from ${follower} are delayed.`);
-    const yes = matchReplies('AppendEntries', {
-      from: follower,
-      times: 1,
-      where: (reply) => reply.success,
-    });
-    const held = Array.from({ length: ANSWERS }, () => nemesis.hold(yes));
+    const held = Array.from({ length: ANSWERS }, () => holdSuccess(story, follower));
     await story.until(() => held.every(({ count }) => count === 1), 3000);
 
     for (let n = 0; n < COMMANDS; n++) {

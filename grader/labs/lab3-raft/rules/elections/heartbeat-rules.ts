@@ -10,6 +10,7 @@ import type { RunFacts } from '../facts/run-facts.ts';
 import type { NodeEvent, SentRequest } from '../facts/requests.ts';
 import type { ServerState } from '../facts/server-state.ts';
 import type { AcceptedProposal, DeliveredReply, RunWatcher } from '../facts/run-watcher.ts';
+import { readLimit } from '../wire/message-budgets.ts';
 import { HEARTBEAT_INTERVAL } from '../wire/wire.ts';
 
 const RULES = ['sends-heartbeats'] as const;
@@ -17,6 +18,11 @@ type Context = RuleContext<typeof RULES>;
 
 /** How long a leader may go without sending anything to a follower. */
 const MAX_SILENCE = 3 * HEARTBEAT_INTERVAL;
+/**
+ * A shorter silence is tolerated, unless a scenario's `lateHeartbeats` option limits how often in a
+ * row it may exceed this. The margin is for leaders that poll a timer.
+ */
+const MAX_USUAL_SILENCE = 1.7 * HEARTBEAT_INTERVAL;
 /** A new leader that stays silent this long is probably waiting for its heartbeat timer. */
 const MAX_FIRST_HEARTBEAT_DELAY = 0.6 * HEARTBEAT_INTERVAL;
 /** A leader has no reason to step down if a majority has replied within this time. */
@@ -52,6 +58,7 @@ class Leadership {
   readonly term: Term;
   readonly lastSentTo = new Map<NodeId, LastSentRequest>();
   readonly lastReplyFrom = new Map<NodeId, Millis>();
+  readonly lateInARow = new Map<NodeId, number>();
   refusal: Evidence | undefined;
 
   constructor(server: ServerState, term: Term) {
@@ -131,8 +138,13 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
   #checkInterval(leadership: Leadership, request: SentRequest): void {
     const { from, to, at } = request;
     const last = leadership.lastSentTo.get(to);
-    if (!last?.answered || at - last.answered.at <= MAX_SILENCE) return;
-    if (leadership.ownTimeSince(last.answered, at) <= MAX_SILENCE) return;
+    if (!last?.answered) return;
+    const { answered } = last;
+    const exceeds = (limit: Millis): boolean =>
+      at - answered.at > limit && leadership.ownTimeSince(answered, at) > limit;
+    const late = exceeds(MAX_USUAL_SILENCE) ? (leadership.lateInARow.get(to) ?? 0) + 1 : 0;
+    leadership.lateInARow.set(to, late);
+    if (!exceeds(MAX_SILENCE) && late <= readLimit(this.context, 'lateHeartbeats')) return;
     const text =
       `${from} leads term ${leadership.term}, but sent nothing to ${to} for ` +
       `${formatMs(at - last.at)}, although ${to} had replied. A heartbeat is due every ` +

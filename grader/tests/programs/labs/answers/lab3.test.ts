@@ -46,6 +46,13 @@ testAnswers('lab3', [
     to: "isLeader: this.role !== 'follower'",
   },
   {
+    step: 'A2',
+    killer: '3a-quiet-leader',
+    mistake: 'sends heartbeats half as often as required',
+    from: 'sleep(HEARTBEAT_INTERVAL)',
+    to: 'sleep(2 * HEARTBEAT_INTERVAL)',
+  },
+  {
     step: 'A3',
     killer: '3a-late-votes',
     mistake: 'counts votes from an earlier term',
@@ -144,11 +151,32 @@ testAnswers('lab3', [
     to: 'false',
   },
   {
+    step: 'B2',
+    killer: '3b-late-refusals',
+    mistake: 'backs up below matchIndex',
+    from: 'Math.max(args.prevLogIndex, progress.matchIndex + 1)',
+    to: 'args.prevLogIndex',
+  },
+  {
+    step: 'B2',
+    killer: '3b-concurrent',
+    mistake: 'keeps its indexes from an earlier term',
+    from: 'this.progress.set(',
+    to: 'if (!this.progress.has(peer)) $&',
+  },
+  {
     step: 'B3',
     killer: '3b-phantom-replicas',
     mistake: 'counts an acknowledgment from an earlier term',
     from: "if (!this.isStill('leader', args.term)) return;",
     to: "if (this.role !== 'leader') return; progress = this.progress.get(peer);",
+  },
+  {
+    step: 'B3',
+    killer: '3b-late-answers',
+    mistake: 'lowers its indexes on a late success',
+    from: /Math.max\(progress.\w+, (index.*)\)/g,
+    to: '$1',
   },
   {
     step: 'B4',
@@ -191,6 +219,13 @@ testAnswers('lab3', [
     mistake: 'lets an old timeout end a later transfer',
     from: 'if (this.transfer === transfer)',
     to: '',
+  },
+  {
+    step: 'E2',
+    killer: '3e-no-successor',
+    mistake: 'continues a transfer after stepping down',
+    from: /(this.role = 'follower';)\s+this.transfer = undefined;/,
+    to: '$1',
   },
   {
     step: 'E3',
