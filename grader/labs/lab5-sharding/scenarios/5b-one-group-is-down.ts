@@ -8,6 +8,20 @@ async function callAll(story: ShardStory, within = 1000): Promise<void> {
   await Promise.all(operations.map((one, clerk) => story.call('c1', one, { clerk, within })));
 }
 
+/**
+ * Briefly cuts a waiting clerk off from the directory. If its reads of the map then overlap, the
+ * directory never answers the older ones, and their retries exceed the rate limit.
+ */
+async function loseReads(story: ShardStory): Promise<void> {
+  const stuck = story.map.movesOf(story.map.newest.num).find(({ from }) => from === 'g1');
+  if (!stuck) return;
+  const cut = story.nemesis.cut('c1', 's1');
+  const read = story.get('c1', { key: KEYS[stuck.shard] ?? '', clerk: stuck.shard, within: 1500 });
+  await story.sleep(200);
+  cut.end();
+  await read;
+}
+
 export default defineScenario({
   steps: ['B3'],
   points: 4,
@@ -36,6 +50,7 @@ export default defineScenario({
     // By the second round of calls, the clerks know that g4 is a new owner.
     await callAll(story);
     await callAll(story);
+    if (story.vary('lost reads', [false, true, false, false])) await loseReads(story);
     story.witness('down', !story.isUp('g1'));
     story.restart('g1');
     await next;

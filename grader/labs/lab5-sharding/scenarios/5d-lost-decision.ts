@@ -65,7 +65,7 @@ export default defineScenario({
       () => loseOutcome(story, 'asked', 'deadline'),
       () => loseOutcome(story, 'answered', 'eviction'),
       () => loseOutcome(story, 'asked', 'eviction'),
-      undefined,
+      () => decideWhileReadingMap(story),
     ])?.();
   },
 });
@@ -96,6 +96,17 @@ async function restartClient(story: ShardStory): Promise<void> {
   story.crash('c1');
   story.restart('c1');
   for (let i = 0; i < 2; i++) await replaceKeys(story, 'c1', KEYS, [null, null]);
+}
+
+/** Loses a new client's decision while its first read of the map may still be running. */
+async function decideWhileReadingMap(story: ShardStory): Promise<void> {
+  for (let i = 0; i < 30; i++) await story.move(7, i % 2 ? 'g1' : 'g2');
+  story.startClients(['c3']);
+  const lost = story.nemesis.drop({ ...matchDecisions('c3', 'asked'), times: 1 });
+  const write = replaceKeys(story, 'c3', ['c'], [null]);
+  await story.waitForProgress(() => lost.count > 0);
+  lost.lift();
+  await write;
 }
 
 /**

@@ -80,6 +80,13 @@ testAnswers('lab5', [
       }`,
   },
   {
+    step: 'B3',
+    killer: '5b-one-group-is-down',
+    mistake: 'lets its reads of the map overlap',
+    from: 'if (this.isReadingMap) return;',
+    to: '',
+  },
+  {
     step: 'B4',
     killer: '5b-names',
     mistake: "puts the server's ID into a client ID",
@@ -199,5 +206,12 @@ testAnswers('lab5', [
     mistake: 'records the decision without a deadline',
     from: ', { within: deadline - this.env.now() }',
     to: '',
+  },
+  {
+    step: 'D2',
+    killer: '5d-lost-decision',
+    mistake: 'records decisions with the clerk that reads the map',
+    from: 'this.record(this.decisions',
+    to: 'this.record(this.configs.directory',
   },
 ]);
