@@ -149,6 +149,13 @@ testAnswers('lab1', [
     to: '{ $& this.pending.set(id, call); } else if (!intent) this.pending.set(id, call);',
   },
   {
+    step: 'D4',
+    killer: '1d-told-for-ever',
+    mistake: 'holds the watermark until an outcome is forgotten',
+    from: 'call.name, { result',
+    to: '$&, number: intent.number',
+  },
+  {
     step: 'E1',
     killer: '1e-forger',
     mistake: 'leaves the method unsealed',
