@@ -12,7 +12,8 @@ export default defineScenario({
   title: 'the job finishes no matter which workers can reach each other, even if one fails.',
   note: '09-mapreduce#execute-again',
   shape: 'swarm',
-  seeds: 6,
+  // Seed 11 catches concurrent fetches that undo each other's change of route.
+  seeds: 11,
   witnesses: { cut: 'a message between two workers was lost' },
   options: { forgivesForm: true },
   async run(story) {

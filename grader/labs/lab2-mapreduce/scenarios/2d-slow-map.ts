@@ -1,5 +1,5 @@
 import { defineScenario, finishWithoutRescue } from '#kit/lab2';
-import { isNthSeed } from '#kit/wide';
+import { isNthSeed, seedNumber } from '#kit/wide';
 
 export default defineScenario({
   steps: ['D1'],
@@ -17,8 +17,12 @@ export default defineScenario({
       story.note('No worker is slow, but one map task takes three seconds.');
       return story.startJob({ app: 'grep', lengths: [6000, 100], workers: 4 });
     }
-    const lengths = Array.from({ length: 12 }, () => dice.integer(200, 300));
-    story.startJob({ lengths, workers: 4 });
+    // A longer job misses its limit if backups run ahead of the tasks that are waiting.
+    const isLong = seedNumber(story) === 4;
+    const lengths = isLong
+      ? Array<number>(16).fill(2000)
+      : Array.from({ length: 12 }, () => dice.integer(200, 300));
+    story.startJob({ lengths, ...(isLong ? { app: 'grep', workers: 3 } : { workers: 4 }) });
     const slow = dice.pick(story.workers);
     story.world.declareCalm();
     story.witness('slow', await story.untilOrDone(() => story.isMapping(slow)));

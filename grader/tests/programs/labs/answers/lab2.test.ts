@@ -25,6 +25,13 @@ testAnswers('lab2', [
       : this.chooseTask(); $1 scheduler.ids = workers; await Promise.all`,
   },
   {
+    step: 'B3',
+    killer: '2b-long-task',
+    mistake: 'deletes completed attempts',
+    from: 'return attempt;',
+    to: 'await attempt; attempts.delete(name); $&',
+  },
+  {
     step: 'C1',
     killer: '2c-crash-during-map',
     mistake: 'reassigns only map tasks',
@@ -44,6 +51,13 @@ testAnswers('lab2', [
     mistake: 'waits for the slower copy',
     from: 'this.maps.every(isCompleted)',
     to: '$& && this.maps.every((task) => task.runners === 0)',
+  },
+  {
+    step: 'D1',
+    killer: '2d-slow-map',
+    mistake: 'prefers backups to waiting tasks',
+    from: 'tasks.find(isWaiting)',
+    to: 'this.maps.find(needsBackup) ?? $&',
   },
   {
     step: 'E1',
