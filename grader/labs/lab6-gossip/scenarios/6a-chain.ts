@@ -1,5 +1,6 @@
 import type { NodeId, Plain } from '#harness';
 import { defineScenario, setUpReplicas, untilConverged, type GossipStory } from '#kit/lab6';
+import { seedNumber } from '#kit/wide';
 
 /** Makes many adds while `receiver` is cut off, then delivers its messages in reverse order. */
 async function addInReverse(story: GossipStory, writer: NodeId, receiver: NodeId): Promise<void> {
@@ -21,6 +22,18 @@ async function addInReverse(story: GossipStory, writer: NodeId, receiver: NodeId
   held.release();
 }
 
+/** Loses the first messages about an add at each end, so that gossip has to cover every link. */
+async function addWhileCutOff(story: GossipStory, ends: readonly NodeId[]): Promise<void> {
+  story.note('Each end of the chain is cut off during one more add.');
+  for (const node of ends) {
+    const isolation = story.nemesis.isolate(node);
+    await story.add(node, 'basket', `item${story.writeCount}`);
+    await story.sleep(10);
+    isolation.end();
+  }
+  await untilConverged(story);
+}
+
 export default defineScenario({
   steps: ['A2'],
   points: 3,
@@ -38,5 +51,7 @@ export default defineScenario({
     await story.add(e, 'basket', 'jam');
     await untilConverged(story);
     story.witness('crossed', await story.isShown(e, 'basket', 'tea'));
+    // Gossip that is too slow misses the deadline only now and then.
+    if (seedNumber(story) > 1) for (let i = 0; i < 3; i++) await addWhileCutOff(story, [a, e]);
   },
 });

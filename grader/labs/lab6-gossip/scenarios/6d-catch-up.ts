@@ -1,8 +1,8 @@
 import { defineScenario, healAndConverge, setUpReplicas } from '#kit/lab6';
-import { seedNumber } from '#kit/wide';
+import { isNthSeed, seedNumber } from '#kit/wide';
 
 export default defineScenario({
-  steps: ['D1'],
+  steps: ['D1', 'D2'],
   points: 3,
   title: 'a replica catches up on more writes than fit in one datagram.',
   note: '25-gossip#send-only-news',
@@ -23,8 +23,10 @@ export default defineScenario({
     const filler = ['\u0001', '.', '\u8a9e'][seedNumber(story) % 3];
     const item = (i: number): string => `item${i}`.padEnd(200, filler);
     for (let i = 1; i <= 400; i++) {
-      await story.add(b, `cart${i % 40}`, item(i));
-      await story.sleep(10);
+      // A burst of the largest possible writes overflows a reply or a batch that holds too many.
+      const isInBurst = isNthSeed(story, 3) && i <= 60;
+      await story.add(b, isInBurst ? 'cart'.padEnd(200, filler) : `cart${i % 40}`, item(i));
+      if (!isInBurst) await story.sleep(10);
     }
     await story.sleep(5000);
     await story.restart(b);

@@ -4,6 +4,13 @@ const PLAIN_OBJECT = '{ get(key) { return this[key]; }, set(key, value) { this[k
 
 testAnswers('lab6', [
   {
+    step: 'A2',
+    killer: '6a-chain',
+    mistake: 'contacts one random peer per second',
+    from: /(INTERVAL: Millis =) 250([^]*)peer(, \{ kind: 'vector')/,
+    to: '$1 1000$2peers[Math.floor(env.random() * peers.length)]$3',
+  },
+  {
     step: 'B1',
     killer: '6b-count-apart',
     mistake: 'keeps sums in a plain object',
@@ -37,5 +44,19 @@ testAnswers('lab6', [
     mistake: 'sends one small batch per slow round',
     from: /(INTERVAL: Millis =) 250([^]*)start \+ (WRITES_PER_MESSAGE)/,
     to: '$1 900$2$3',
+  },
+  {
+    step: 'D1',
+    killer: '6d-catch-up',
+    mistake: 'leaves no room for long keys',
+    from: 'MESSAGE = 20',
+    to: 'MESSAGE = 30',
+  },
+  {
+    step: 'D2',
+    killer: '6d-catch-up',
+    mistake: 'never splits a batch',
+    from: 'sendWrites(env, target, batch)',
+    to: "if (batch.length > 0) env.net.send(target, { kind: 'writes', writes: batch })",
   },
 ]);
