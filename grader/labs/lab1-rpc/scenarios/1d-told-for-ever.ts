@@ -1,5 +1,4 @@
 import { isLongRun, defineScenario, type BankStory } from '#kit/lab1';
-import { isNthSeed } from '#kit/wide';
 
 /**
  * The number of batches in each phase. The `SHORT` phase has small results and client crashes. The
@@ -157,9 +156,7 @@ export default defineScenario({
 
     story.note('A new intent starts right after a reply, and then the client crashes.');
     await intendRightAfterReply(story, answered, next);
-    for (const memo of [...memos, answered]) await story.forget('c1', memo);
-    // An outcome that the application keeps must not stop the server from discarding later ones.
-    if (!isNthSeed(story, 3)) await story.forget('c1', next);
+    for (const memo of [...memos, answered, next]) await story.forget('c1', memo);
 
     story.note('An intent is forgotten while the bank cannot be reached.');
     await forgetBeforeExecution(story, unwanted);

@@ -1,8 +1,26 @@
-import { defineScenario, drawTimedJob, FILE_STORE } from '#kit/lab2';
-import { drawDuration, followRun, keepLateCopies } from '#kit/wide';
+import {
+  COORDINATOR,
+  defineScenario,
+  drawTimedJob,
+  FILE_STORE,
+  type MapReduceStory,
+} from '#kit/lab2';
+import { drawDuration, followRun, isNthSeed, keepLateCopies } from '#kit/wide';
 
 /** The limits of part B apply up to this many tasks for each worker. */
 const TASKS_PER_WORKER = 12;
+
+/** Repeats the map phase's requests during a long reduce task, each after any rerun has ended. */
+async function repeatCompletedTask(story: MapReduceStory): Promise<void> {
+  const copies = [1, 2, 3].map(() => story.nemesis.holdCopy({ from: COORDINATOR, times: 1 }));
+  story.startJob({ app: 'pairs', inputs: { 'file-0': 'k=\n'.repeat(1000) }, reducers: 1 });
+  await story.untilBegun();
+  for (const copy of copies) {
+    await story.untilOrDone(() => !story.isMapping('w1'));
+    copy.release();
+    await story.sleep(100);
+  }
+}
 
 export default defineScenario({
   steps: ['B3'],
@@ -10,12 +28,13 @@ export default defineScenario({
   title: 'the speed limits hold for any allowed job, even with late duplicates.',
   note: '07-scaling#amdahls-law',
   shape: 'swarm',
-  seeds: 8,
+  seeds: 9,
   network: { latency: { kind: 'uniform', min: 3, max: 3 } },
   witnesses: { done: 'the job finished' },
   extraRules: ['few-reruns', 'keeps-workers-busy', 'shares-reduce-tasks', 'parallel-speed'],
   options: { forgivesForm: true },
   async run(story) {
+    if (isNthSeed(story, 9)) return repeatCompletedTask(story);
     const { dice } = story;
     const workers = story.vary('workers', [3, 1, 2, 12]);
     const tasks = dice.pick([TASKS_PER_WORKER * workers, dice.integer(2, 2 * workers + 1)]);

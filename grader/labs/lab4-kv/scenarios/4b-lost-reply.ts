@@ -3,11 +3,10 @@ import {
   matchClientReplies,
   matchClientRequests,
   pickOperation,
-  sendCrowd,
   useSessionsAlone,
   varyClusterSize,
 } from '#kit/lab4';
-import { isNthSeed, seedNumber } from '#kit/wide';
+import { isNthSeed, repeatInBatches, seedNumber } from '#kit/wide';
 
 /** Together with c1 and c2, these clerks have as many sessions as a server must keep. */
 const CLERKS = 18;
@@ -33,7 +32,7 @@ export default defineScenario({
       lostRequests.lift();
     }
     if (isNthSeed(story, 7)) {
-      // This session is newer than c1's, but will be the least recently used when the table is full.
+      // This session is newer than c1's, but will be the least recently used one.
       story.startClients(['c4']);
       await story.put('c4');
     }
@@ -48,7 +47,7 @@ export default defineScenario({
     if (isNthSeed(story, 7)) {
       // c1's session must survive other clerks' calls, and a request without a session.
       story.startClients(['c3'], CLERKS);
-      await sendCrowd(story, 'c3', { clerks: CLERKS });
+      await repeatInBatches(CLERKS, 3, (clerk) => story.get('c3', { clerk }));
       await story.askGet('c2', story.leader() ?? 'n1');
     }
     loss.lift();

@@ -2,11 +2,10 @@ import {
   defineScenario,
   matchClientReplies,
   pickOperation,
-  sendCrowd,
   varyClusterSize,
   writeUntilSnapshot,
 } from '#kit/lab4';
-import { isNthSeed } from '#kit/wide';
+import { isNthSeed, repeatInBatches } from '#kit/wide';
 
 /** Together with c1 to c4, these clerks have as many sessions as a server must keep. */
 const CLERKS = 16;
@@ -35,7 +34,7 @@ export default defineScenario({
     const mute = nemesis.isolate('c1');
     if (isNthSeed(story, 7)) {
       story.startClients(['c5'], CLERKS);
-      await sendCrowd(story, 'c5', { clerks: CLERKS });
+      await repeatInBatches(CLERKS, 3, (clerk) => story.get('c5', { clerk }));
     }
     await writeUntilSnapshot(story, servers, () => Promise.all([story.put('c2'), story.put('c3')]));
     // Open a session that isn't in the snapshots saved so far.

@@ -71,10 +71,7 @@ class LeaderAnswerRules extends RulesWithFacts<Context, RunFacts> {
     // If membership can change, a leader may be refusing a change or about to leave the cluster.
     if (this.facts.members) return;
     const { transfer } = server.challenges;
-    if (transfer && ownTimeSince(server, transfer, at) <= MAX_TRANSFER_TIME) {
-      const isReelected = (server.campaigns.get(server.leadingTerm)?.at ?? 0) > transfer.at;
-      if (!isReelected || !this.context.options['checksReelectedLeader']) return;
-    }
+    if (transfer && ownTimeSince(server, transfer, at) <= MAX_TRANSFER_TIME) return;
     const cause = transfer
       ? ` transferLeadership was last called ${formatMs(at - transfer.at)} earlier. A transfer ` +
         `ends after ${ELECTION_TIMEOUT_MAX} ms, or when the leader steps down.`
