@@ -150,7 +150,7 @@ testAnswers('lab1', [
   },
   {
     step: 'D4',
-    killer: '1d-told-for-ever',
+    killer: '1d-kept-outcome',
     mistake: 'holds the watermark until an outcome is forgotten',
     from: 'call.name, { result',
     to: '$&, number: intent.number',

@@ -26,7 +26,7 @@ testAnswers('lab2', [
   },
   {
     step: 'B3',
-    killer: '2b-long-task',
+    killer: '2b-any-job',
     mistake: 'deletes completed attempts',
     from: 'return attempt;',
     to: 'await attempt; attempts.delete(name); $&',

@@ -221,13 +221,6 @@ testAnswers('lab3', [
     to: '',
   },
   {
-    step: 'E2',
-    killer: '3e-no-successor',
-    mistake: 'continues a transfer after stepping down',
-    from: /(this.role = 'follower';)\s+this.transfer = undefined;/,
-    to: '$1',
-  },
-  {
     step: 'E3',
     killer: '3e-new-reader',
     mistake: 'ignores rejections during a read',

@@ -155,6 +155,13 @@ testAnswers('lab5', [
     to: 'for (let round = 0; ; round++)$1 round === 0 && $2',
   },
   {
+    step: 'C2',
+    killer: '5c-slow-network',
+    mistake: 'moves no shards if its change is already in the map',
+    from: /await this.finishNewest\(\);\s+(const next = .*\n.*)/,
+    to: '$1 await this.finishNewest();',
+  },
+  {
     step: 'D1',
     killer: '5d-transfers',
     mistake: 'lets a get ignore a lock',

@@ -57,16 +57,16 @@ export function testAnswers(labId: string, mistakes: Mistake[] = [], choices: Ch
   /** The scenarios that must pass as soon as one of these steps is done. */
   const listScenarios = (steps) =>
     pool.suite.filter(({ scenario }) => steps.includes(scenario.steps[0])).map(({ id }) => id);
-  const listOwnScenarios = (steps) =>
-    pool.suite
+  const listOwnScenarios = (steps, suite = pool.suite) =>
+    suite
       .filter(({ scenario }) => scenario.steps.some((id) => steps.includes(id)))
       .map(({ id }) => id);
 
-  async function listFailures(folder, only, seeds?: number) {
+  async function listFailures(folder, only, { seeds, suite = pool.suite } = {}) {
     expect(only).not.toEqual([]);
     const entry = path.join(folder, 'index.ts');
     const options = { target: { lab }, entry, only, seeds, base: 'solution' };
-    return (await finishGrade(grade(options, pool))).rows.flatMap(describeFailure);
+    return (await finishGrade(grade(options, { ...pool, suite }))).rows.flatMap(describeFailure);
   }
 
   test('every step has an answer', () => {
@@ -109,7 +109,8 @@ export function testAnswers(labId: string, mistakes: Mistake[] = [], choices: Ch
     async ({ steps, index }) => {
       expect(await listFailures(folders[index + 1], listOwnScenarios(steps))).toEqual([]);
       const earlier = listScenarios(answers.slice(0, index).flatMap((answer) => answer.steps));
-      if (index > 0) expect(await listFailures(folders[index + 1], earlier, 1)).toEqual([]);
+      if (index > 0)
+        expect(await listFailures(folders[index + 1], earlier, { seeds: 1 })).toEqual([]);
     },
   );
 
@@ -126,17 +127,18 @@ export function testAnswers(labId: string, mistakes: Mistake[] = [], choices: Ch
     const edited = editSources(Object.fromEntries(programs[index + 1]), from, to);
     const folder = path.join(root, name.replaceAll(/\W+/g, '-'));
     writeProgram(lab, folder, new Map(Object.entries(edited)));
-    return { folder, scenarios: listOwnScenarios(steps) };
+    return { folder, steps };
   }
 
   test.each(mistakes)('$step catches: $mistake', async ({ killer, mistake, ...edit }) => {
-    const { folder, scenarios } = writeEdited(mistake, edit);
-    expect(scenarios).toContain(killer);
-    expect(await listFailures(folder, [killer])).toMatchObject([{ verdict: 'fail' }]);
+    const { folder, steps } = writeEdited(mistake, edit);
+    const suite = [...pool.suite, ...(pool.unscored ?? [])];
+    expect(listOwnScenarios(steps, suite)).toContain(killer);
+    expect(await listFailures(folder, [killer], { suite })).toMatchObject([{ verdict: 'fail' }]);
   });
 
   test.each(choices)('$step allows: $choice', async ({ choice, ...edit }) => {
-    const { folder, scenarios } = writeEdited(choice, edit);
-    expect(await listFailures(folder, scenarios)).toEqual([]);
+    const { folder, steps } = writeEdited(choice, edit);
+    expect(await listFailures(folder, listOwnScenarios(steps))).toEqual([]);
   });
 }
