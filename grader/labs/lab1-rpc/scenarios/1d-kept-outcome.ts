@@ -6,7 +6,6 @@ const LENGTH = 5000;
 
 export default defineScenario({
   steps: ['D4'],
-  // Early releases limited the server's memory only if the application forgot all its intents.
   points: 0,
   title: 'a server discards results even if the application never forgets an earlier intent.',
   note: '05-exactly-once#forgetting',
@@ -19,16 +18,13 @@ export default defineScenario({
     story.addNode('c1', { durable: true });
     story.world.declareCalm();
     story.note('The application forgets every intent except the first.');
-    const memos = Array.from({ length: INTENTS }, () => story.nextMemo());
-    for (const memo of memos) {
+    for (let n = 1; n <= INTENTS; n++) {
+      const memo = story.nextMemo();
       const owner = memo.padEnd(LENGTH, ' of the house');
       await story.intend('c1', memo, 'setOwner', { memo, account: 'joint', owner });
       await story.outcome('c1', memo);
-      if (memo !== memos[0]) await story.forget('c1', memo);
+      story.witness('executed', n === INTENTS && story.isExecuted(memo));
+      if (n > 1) await story.forget('c1', memo);
     }
-    story.witness(
-      'executed',
-      memos.every((memo) => story.isExecuted(memo)),
-    );
   },
 });
