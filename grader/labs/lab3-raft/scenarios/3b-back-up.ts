@@ -29,7 +29,8 @@ export default defineScenario({
     story.startServers(5);
     // Without this command, later leaders have no entry of the conflicting term to look for.
     if (!isNthSeed(story, 3)) await reachAgreement(story);
-    const old = (await story.waitForLeader()) ?? '';
+    const old = await story.waitForLeader();
+    if (old === undefined) return;
     const [friend = '', ...others] = dice.shuffled(story.otherServers(old));
     const own = seedNumber(story) % 2 === 1 ? MANY : 0;
     story.note(
