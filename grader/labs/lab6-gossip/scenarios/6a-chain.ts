@@ -52,6 +52,6 @@ export default defineScenario({
     await untilConverged(story);
     story.witness('crossed', await story.isShown(e, 'basket', 'tea'));
     // Gossip that is too slow misses the deadline only now and then.
-    if (seedNumber(story) > 1) for (let i = 0; i < 3; i++) await addWhileCutOff(story, [a, e]);
+    if (seedNumber(story) > 1) for (let i = 0; i < 15; i++) await addWhileCutOff(story, [a, e]);
   },
 });
