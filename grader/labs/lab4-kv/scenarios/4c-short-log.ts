@@ -5,8 +5,8 @@ import { isNthSeed } from '#kit/wide';
 const MAX_LOG = 60;
 
 /**
- * Makes enough calls to fill a log. `log-stays-short` allows 100 ms to save a snapshot, in which
- * more calls could trigger an overdue one. So the first call beyond the limit commits slowly.
+ * Makes enough calls to fill a log, and stalls the first call beyond the limit. Otherwise, later
+ * calls could trigger an overdue snapshot within the 100 ms that `log-stays-short` allows.
  */
 async function fillLog(story: KvStory, call: () => Promise<unknown>): Promise<void> {
   let hasStalled = false;

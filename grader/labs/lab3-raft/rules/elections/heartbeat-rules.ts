@@ -19,8 +19,8 @@ type Context = RuleContext<typeof RULES>;
 /** How long a leader may go without sending anything to a follower. */
 const MAX_SILENCE = 3 * HEARTBEAT_INTERVAL;
 /**
- * A shorter silence is tolerated, unless a scenario's `lateHeartbeats` option limits how often in a
- * row it may exceed this. The margin is for leaders that poll a timer.
+ * A heartbeat is late after this much silence, which leaves a margin for leaders that poll a timer.
+ * A scenario's `lateHeartbeats` option limits how many heartbeats in a row may be late.
  */
 const MAX_USUAL_SILENCE = 1.7 * HEARTBEAT_INTERVAL;
 /** A new leader that stays silent this long is probably waiting for its heartbeat timer. */
