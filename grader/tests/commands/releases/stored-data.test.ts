@@ -10,6 +10,7 @@ import { readSavedFailure } from '../../../engine/saved/failure-format.ts';
 import { LABS } from '../../../labs/index.ts';
 import { IS_FULL_RUN, isTested, isTestedRelease } from '../../support/tested-labs.ts';
 import {
+  ANSWER_COPIES,
   CLASS_WITH_COLUMNS,
   CLASS_WITH_DECISIONS,
   JOB_ADDRESS,
@@ -22,6 +23,7 @@ import {
   RARE_MISTAKE,
   readArchive,
   readList,
+  RUNS_WITH_BACKUPS,
   SALTED_CLASS,
   SUITE_TERMS,
   TERM,
@@ -295,6 +297,36 @@ describe.each(listReleases().filter(isTestedRelease))('%s: stored data', (releas
       const adjusted = await clone.type(`${CLASS_WITH_COLUMNS} lab1a`);
       expect(adjusted.code, adjusted.stdout + adjusted.stderr).toBe(0);
       expect(readScores()).toEqual(['ada,13,30', 'bob,0,30', 'cy,24,30']);
+    },
+  );
+
+  const since170 = 'released/backed-up.before-2.csv' in readArchive(release) ? [release] : [];
+
+  test.runIf(IS_FULL_RUN).each(since170)('its numbered backups undo a mistaken run', async () => {
+    const readScores = (name: string) =>
+      clone.read(`released/${name}.csv`).match(/(?<=,)\w+,\d+(?=,)/g);
+    expect(readScores('backed-up')).toEqual(['ada,5', 'bob,5', 'cy,5']);
+    for (const backup of ['backed-up.before', 'backed-up.before-2']) {
+      clone.reset();
+      fs.renameSync(clone.path(`released/${backup}.csv`), clone.path('released/backed-up.csv'));
+      const { stdout, stderr } = await clone.type(RUNS_WITH_BACKUPS[1]);
+      expect(stdout + stderr).toContain(`You restored ${backup}.csv`);
+      expect(readScores('backed-up')).toEqual(['ada,5', 'bob,0', 'cy,5']);
+    }
+  });
+
+  test.runIf(isTested('lab1')).each(since170)(
+    'its copies of the answers can be graded, and are never overwritten',
+    async () => {
+      const copies = clone.files.filter((file) => file.startsWith('.grades/answers/'));
+      const before = copies.map((file) => clone.read(file));
+      const { unedited, edited } = ANSWER_COPIES;
+      expect((await clone.type(`solution ${edited}`)).stdout).toContain(
+        `--entry .grades/answers/${edited}-2`,
+      );
+      const { score, of } = await clone.grade(`${unedited} --entry .grades/answers/${unedited}`);
+      expect([score > 0, score]).toEqual([true, of]);
+      expect(copies.map((file) => clone.read(file))).toEqual(before);
     },
   );
 

@@ -1,3 +1,3 @@
 import { testProgramsAndUpdates } from '../test-release.ts';
 
-testProgramsAndUpdates('1.6.0');
+testProgramsAndUpdates('1.7.0');
