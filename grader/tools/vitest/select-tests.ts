@@ -13,18 +13,22 @@ export const TESTED_LABS_VARIABLE = 'TESTED_LABS';
  */
 export const NARROWED_TESTS: Readonly<Record<string, readonly string[]>> = {
   'commands/class/assignments': [],
+  'commands/class/changing-gradebook': [],
   'commands/class/command': [],
   'commands/class/no-solutions': [],
   'commands/class/play-term': [],
   'commands/class/queue': [],
   'commands/class/random-terms': [],
   'commands/class/random-worksheets': [],
+  'commands/class/shared-column': [],
   'commands/class/similar-names': [],
   'commands/class/table-lock': [],
+  'commands/class/unapplied-decisions': [],
   'commands/cli/bad-input/terminal': [],
   'commands/cli/elective': ['lab6', 'lab7'],
   'commands/cli/inspect': [],
   'commands/cli/open-entry': [],
+  'commands/cli/other-tools': [],
   'commands/cli/prints': [],
   'commands/cli/slips': ['lab1'],
   'commands/cli/update/': [],
@@ -45,9 +49,6 @@ export const NARROWED_TESTS: Readonly<Record<string, readonly string[]>> = {
   'programs/engine/cheats/controls': [],
   'programs/labs/correct/lower-programs': ['lab3', 'lab4', 'lab5'],
   'quick/class/audit': [],
-  'quick/class/changing-gradebook': [],
-  'quick/class/shared-column': [],
-  'quick/class/unapplied-decisions': [],
   'quick/class/whose-work': [],
 };
 
