@@ -1,3 +1,4 @@
+export declare const CHECKSUM_FILE: string;
 export declare const LOCK_COPY: string;
 export function findPackage(name: string, from: string): string | undefined;
 export function hashArchive(bytes: Uint8Array): string;

@@ -1,4 +1,4 @@
-/** Uses real npm with a local tarball, so no registry is contacted. */
+/** Uses real npm with a local tarball or a mock server, so no real registry is contacted. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -9,15 +9,15 @@ import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { packTar } from 'modern-tar';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { LOCK_COPY } from '../../../../engine/install/find-package-problem.mjs';
 import { ROOT } from '../../../../engine/paths.ts';
 import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts';
 
 const top = createSharedFolder('install é ');
 
-async function writeArchive(folder: string, word: string): Promise<void> {
-  const files = { 'package.json': '{"name":"tiny","version":"1.0.0"}', 'word.txt': word };
+async function writeArchive(folder: string, word: string, version = '1.0.0'): Promise<void> {
+  const files = { 'package.json': JSON.stringify({ name: 'tiny', version }), 'word.txt': word };
   const entries = Object.entries(files).map(([name, body]) => ({
     header: { name: `package/${name}`, size: body.length },
     body,
@@ -208,5 +208,42 @@ test("a failing registry is tried three times, and then npm's error is shown", a
   const local = { NO_PROXY: '127.0.0.1', npm_config_allow_remote: 'all' };
   const { stderr } = await start(folder, '', { ...patient, ...local }).ended;
   server.close();
-  expect([asked, stderr]).toEqual([3, expect.stringMatching(/ECONNRESET[^]*requires a network/)]);
+  expect([asked, stderr]).toEqual([3, expect.stringMatching(/ECONNRESET[^]*npm config list/)]);
+});
+
+test("an update installs a version that is newer than npm's cached list", async () => {
+  const folder = await createProject('stale');
+  const served = new Map<string, string | Buffer>();
+  const server = http.createServer(({ url }, response) =>
+    response.setHeader('cache-control', 'public, max-age=0').end(served.get(url)),
+  );
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  const registry = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const settings = {
+    NO_PROXY: '127.0.0.1',
+    npm_config_registry: registry,
+    npm_config_cache: path.join(top, 'stale cache'),
+    npm_config_prefer_offline: 'true',
+  };
+  const installVersion = async (version: string, variables = {}) => {
+    await writeArchive(folder, version, version);
+    served.set(`/${version}.tgz`, fs.readFileSync(path.join(folder, 'tiny.tgz')));
+    const release = { name: 'tiny', version, dist: { tarball: `${registry}/${version}.tgz` } };
+    const time = { [version]: '2026-01-01T00:00:00Z' };
+    served.set('/tiny', JSON.stringify({ name: 'tiny', versions: { [version]: release }, time }));
+    const manifest = { dependencies: { tiny: version } };
+    const packages = { '': manifest, 'node_modules/tiny': { version } };
+    writeFiles(folder, {
+      'package.json': JSON.stringify(manifest),
+      'package-lock.json': JSON.stringify({ lockfileVersion: 3, packages }),
+    });
+    return start(folder, '', { ...settings, ...variables }).ended;
+  };
+  for (const version of ['1.0.0', '1.0.1'])
+    expect([await installVersion(version), readWord(folder)]).toMatchObject([{ code: 0 }, version]);
+
+  const { stderr } = await installVersion('1.0.2', { npm_config_before: '2025-01-01' });
+  expect(stderr).toContain('with a date before');
+  expect(stderr).not.toMatch(/network|disk/);
 });
