@@ -6,6 +6,7 @@ import type { HostProgram } from './host-program.ts';
 import { findMemoryLimit } from './memory-limit.ts';
 import type { Task } from './protocol.ts';
 import type { TaskOutcome } from './task-outcome.ts';
+import { explainBuildFailure } from '../loader/explain-build-failure.ts';
 import { describeWriteError } from '../saved/write-errors.ts';
 
 export type PoolOptions = HostOptions & { readonly jobs?: number | undefined };
@@ -27,7 +28,9 @@ class ProcessSource implements HostSource {
       folder = await this.#program.findIntactBundle();
     } catch (error) {
       this.#program.forgetBundle();
-      const why = `cannot build the hosts in node_modules/.cache: ${describeWriteError(error)}`;
+      const why =
+        explainBuildFailure(error) ??
+        `cannot build the hosts in node_modules/.cache: ${describeWriteError(error)}`;
       return { kind: 'broken', error: why, interruptedBy: 'host' };
     }
     try {

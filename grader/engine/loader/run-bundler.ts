@@ -65,8 +65,9 @@ async function classifyFailure(error: Partial<BuildFailure>): Promise<BundlerFai
   if (systemError) return { reason: `failed with ${systemError}`, isSuspect: false };
   const serviceStopped = /^(error: )?The service (was stopped|is no longer running)/;
   const texts = error.errors?.map(({ text }) => text) ?? [error.message ?? ''];
-  if (!texts.some((text) => serviceStopped.test(text))) throw error;
-  return { reason: 'was terminated', isSuspect: await hasCrashed(bundler) };
+  const explanation = texts.find((text) => serviceStopped.test(text));
+  if (explanation === undefined) throw error;
+  return { reason: `was terminated (${explanation})`, isSuspect: await hasCrashed(bundler) };
 }
 
 async function tryBuild(options: () => Options, ms: number): Promise<Built | BundlerFailure> {

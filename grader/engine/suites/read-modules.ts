@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Message } from 'esbuild';
+import type { Message, Note } from 'esbuild';
+import { isInside } from '../loader/find-file.ts';
 import { bundlePrograms, quotePath } from '../loader/host-bundle.ts';
 import { ROOT } from '../paths.ts';
 import { courseImports } from './course-imports.ts';
@@ -43,6 +44,11 @@ export async function readModules(
       message.location !== null && path.resolve(ROOT, message.location.file) === file;
     const failed = files.filter((file) => errors.some(isIn(file)));
     if (errors.length === 0) throw error;
+    // Notes that point outside the course and the suite mean that neither is at fault.
+    const isForeign = ({ location }: Note): boolean =>
+      location !== null &&
+      ![ROOT, folder].some((top) => isInside(path.resolve(ROOT, location.file), top));
+    if (failed.length === 0 && errors[0]?.notes.some(isForeign)) throw error;
     // For an error in a dependency, we don't know which files import it, so fail them all.
     for (const file of failed.length > 0 ? failed : files) {
       const first = errors.find(isIn(file)) ?? errors[0];
