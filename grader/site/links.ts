@@ -16,8 +16,8 @@ const FIRST_EXERCISE = /^labs\/lab1-rpc\/README\.md#(first-ten-minutes|a-worked-
 export const sourcePageName = (file: string): string =>
   `${file.replaceAll(/^\.|\/$/g, '').replaceAll('/', '-')}.html`;
 
-/** Matches the reference solutions, the worked answers, and the programs that the answers build. */
-const SOLUTION = /^(solutions|grader\/labs\/[^/]+\/alternates\/hints)(\/|$)/;
+/** Matches the reference solutions and the worked answers. */
+const SOLUTION = /^solutions(\/|$)/;
 
 const isPicture = (file: string): boolean => /\.(png|svg|webp)$/.test(file);
 

@@ -1,4 +1,4 @@
-/** Reads `roles.json`, which declares the special programs in `alternates/` or `variants/`. */
+/** Reads `roles.json`, which declares the special programs in `variants/`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
@@ -6,11 +6,10 @@ import { UsageError } from '../base/usage-error.ts';
 import { displayPath } from '../paths.ts';
 
 const Role = z.enum([
-  'model', // Does what the hints say, in the challenges too.
   'extreme', // Is at the assignment's limit for latency or message count.
   'choice', // Uses a design that the assignment allows, but that a suite may be older than.
 ]);
-export type Role = z.infer<typeof Role>;
+type Role = z.infer<typeof Role>;
 
 /**
  * Returns the roles by program name. Most programs have none.

@@ -70,7 +70,7 @@ test('an edit reaches the later steps, and no conflict or newer diff is overwrit
   linkPackages(course.top);
   const page = (id) => course.path(`solutions/lab7-project/steps/${id}.md`);
   const code = (id) => course.path(`.grades/edit-answers/lab7/${id}/new.ts`);
-  const readHints = () => course.read('grader/labs/lab7-project/alternates/hints/new.ts');
+  const readLast = () => fs.readFileSync(code('c'), 'utf8');
   const args = ['--import=tsx', 'grader/tools/answers/edit.ts', 'lab7'];
   const sync = () => spawnSync(process.execPath, args, { cwd: course.top, encoding: 'utf8' });
   const failure = (words) => ({ status: 1, stderr: expect.stringContaining(words) });
@@ -81,14 +81,14 @@ test('an edit reaches the later steps, and no conflict or newer diff is overwrit
   expect(sync()).toMatchObject(failure('Add an empty'));
   editFile(code('b'), 'two()', 'two(2)');
   for (const id of ['a', 'b']) fs.appendFileSync(page(id), block('new.ts'));
-  expect([sync().status, readHints()]).toEqual([0, 'one();\n\ntwo(2);\n']);
+  expect([sync().status, readLast()]).toEqual([0, 'one();\n\ntwo(2);\n']);
 
   fs.writeFileSync(code('a'), 'first();\n\nsecond();\n');
   editFile(code('b'), 'two', 'second');
   expect(sync()).toMatchObject(failure('b/new.ts has conflict markers'));
   expect(fs.readFileSync(page('a'), 'utf8')).toContain('+one();');
   editFile(code('b'), /<{7}[^]*>{7}.*/, 'second(2);');
-  expect([sync().status, readHints()]).toEqual([0, 'first();\n\nsecond(2);\n']);
+  expect([sync().status, readLast()]).toEqual([0, 'first();\n\nsecond(2);\n']);
 
   editFile(page('b'), 'second(2)', 'second(3)');
   expect(sync()).toMatchObject(failure('have changed since they were unpacked'));

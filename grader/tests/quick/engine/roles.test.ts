@@ -1,4 +1,7 @@
+import fs from 'node:fs';
+import path from 'node:path';
 import { expect, test } from 'vitest';
+import { buildPrograms } from '../../../engine/answers/answers.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import { listAlternates, variants } from '../../../engine/programs/implementations.ts';
 import { LABS } from '../../../labs/index.ts';
@@ -25,13 +28,23 @@ test("the declaration, not a variant's name, decides whether `suite check` only 
   expect(advisory.map(({ name }) => name)).toEqual(['part-a/lazy', 'part-a/novel']);
 });
 
-test("the declaration, not an alternate's name, decides whether it is a model", () => {
-  const folder = createFolder(['guided/index.ts', 'hints/index.ts'], '{ "guided": "model" }');
-  const [guided, hints, ...others] = listAlternates(lab, folder);
-  expect(guided).toMatchObject({ isModel: true, isAdvisory: true, targets: [{ lab }] });
-  expect([hints?.name, hints?.isModel, hints?.isAdvisory]).toEqual(['hints', undefined, undefined]);
-  expect(hints?.targets.map(({ part }) => part?.id)).toEqual(['A', 'B', 'C', 'D']);
+test('the last worked answer is the only model among the alternates', () => {
+  const [guided, hints, ...others] = listAlternates(lab, createFolder(['guided/index.ts'], '{}'));
+  expect(hints).toMatchObject({
+    name: 'hints',
+    isModel: true,
+    isAdvisory: true,
+    targets: [{ lab }],
+  });
+  expect([guided?.name, guided?.isModel, guided?.isAdvisory]).toEqual([
+    'guided',
+    undefined,
+    undefined,
+  ]);
+  expect(guided?.targets.map(({ part }) => part?.id)).toEqual(['A', 'B', 'C', 'D']);
   expect(others).toEqual([]);
+  for (const [name, text] of buildPrograms(lab).at(-1))
+    expect(fs.readFileSync(path.join(path.dirname(hints.entry), name), 'utf8')).toBe(text);
 });
 
 test.each([
@@ -44,17 +57,17 @@ test.each([
   expect(() => variants(lab, folder)).toThrow(message);
 });
 
-test('renaming a declared alternate is an error', () => {
-  const folder = createFolder(['guided/index.ts'], '{ "hints": "model" }');
-  expect(() => listAlternates(lab, folder)).toThrow('declares "hints", but there is no such');
+test('a lab whose answers are missing or incomplete has no model among its alternates', () => {
+  const [first] = lab.parts;
+  const withNewStep = { ...first, steps: [...first.steps, { ...first.steps[0], id: 'A9' }] };
+  const folder = createFolder(['guided/index.ts'], '{}');
+  for (const changed of [{ folder: 'lab1-deleted' }, { parts: lab.parts.with(0, withNewStep) }])
+    expect(listAlternates({ ...lab, ...changed }, folder)).toMatchObject([{ name: 'guided' }]);
 });
 
-test.each(LABS)(
-  '$id declares one model, and variants at the limits of its contract',
-  (courseLab) => {
-    expect(listAlternates(courseLab).filter(({ isModel }) => isModel)).toHaveLength(1);
-    expect(
-      variants(courseLab).filter(({ isAdvisory }) => isAdvisory).length,
-    ).toBeGreaterThanOrEqual(2);
-  },
-);
+test.each(LABS)('$id has one model, and variants at the limits of its contract', (courseLab) => {
+  expect(listAlternates(courseLab).filter(({ isModel }) => isModel)).toHaveLength(1);
+  expect(variants(courseLab).filter(({ isAdvisory }) => isAdvisory).length).toBeGreaterThanOrEqual(
+    2,
+  );
+});
