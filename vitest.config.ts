@@ -4,18 +4,24 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { defineConfig, type TestUserConfig } from 'vitest/config';
+import { defaultExclude, defaultInclude, defineConfig, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
+import { isTestFile } from './grader/engine/open-tests/test-file.ts';
 import { allowMissingHelpers } from './grader/tools/vitest/allow-missing-helpers.ts';
 import { GENERATED_FILE_TESTS } from './grader/tools/vitest/generated-file-tests.ts';
+import { rerunOnSave } from './grader/tools/vitest/rerun-on-save.ts';
 import { resolveLabImports } from './grader/tools/vitest/resolve-lab-imports.ts';
 import { TEST_TIMEOUT } from './grader/tools/vitest/test-timeout.ts';
 import { useBundledKit } from './grader/tools/vitest/use-bundled-kit.ts';
 
 const inCourse = (file: string): string => path.join(import.meta.dirname, file);
 
+/** On some disks, macOS stores each file's metadata next to it, as `._NAME`. */
+const NEVER_TESTS = [...defaultExclude, '**/._*'];
+
 const OPEN_TESTS = {
-  include: ['labs/**/*.test.ts'],
+  include: defaultInclude.map((pattern) => `labs/${pattern}`),
+  exclude: NEVER_TESTS,
   // Runs are quick, but starting processes on a busy machine isn't.
   testTimeout: 120_000,
   runner: inCourse('grader/tools/vitest/open-test-runner.ts'),
@@ -47,6 +53,7 @@ const defineTier = (name: string, settings: TestUserConfig): { test: TestUserCon
       SECOND_LOOK: 'off',
     },
     ...settings,
+    exclude: [...NEVER_TESTS, ...(settings.exclude ?? [])],
   },
 });
 
@@ -73,7 +80,7 @@ const ALL_TESTS: TestUserConfig = {
   sequence: { sequencer: SlowFilesFirst },
   projects: [
     {
-      plugins: [allowMissingHelpers(), resolveLabImports()],
+      plugins: [allowMissingHelpers(), resolveLabImports(), rerunOnSave()],
       test: { name: 'labs', ...OPEN_TESTS },
     },
     defineTier('quick', {
@@ -105,7 +112,7 @@ function asksForCourseTests(): boolean {
   const { filter, options } = parseCLI(args, { allowUnknownOptions: true });
   const openTests = fs
     .readdirSync(inCourse('labs'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.test.ts'))
+    .filter(isTestFile)
     .map((file) => path.join('labs', file).toLowerCase());
   const matchesOpenTest = (word: string): boolean => {
     const wanted = path.relative('.', word.replace(/:\d+$/, '')).toLowerCase();
@@ -117,5 +124,8 @@ function asksForCourseTests(): boolean {
 export default defineConfig(
   asksForCourseTests()
     ? { test: ALL_TESTS }
-    : { plugins: [useBundledKit(), allowMissingHelpers(), resolveLabImports()], test: OPEN_TESTS },
+    : {
+        plugins: [useBundledKit(), allowMissingHelpers(), resolveLabImports(), rerunOnSave()],
+        test: OPEN_TESTS,
+      },
 );

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { listWrittenNames } from '../engine/install/list-folder.mjs';
 import { WORKSPACE } from '../engine/paths.ts';
 import { LABS } from '../labs/index.ts';
 
@@ -22,7 +23,7 @@ const FOLDERS = [
 
 function describeFolder(folder: string): string {
   const place = path.join(WORKSPACE, folder);
-  const names = fs.existsSync(place) ? fs.readdirSync(place) : [];
+  const names = fs.existsSync(place) ? listWrittenNames(place) : [];
   const files = names.filter((name) => /\.(md|ts|css|svg|json|txt)$/.test(name));
   return files
     .map((name) => fs.statSync(path.join(place, name), { throwIfNoEntry: false })?.mtimeMs)

@@ -3,18 +3,22 @@ import fs from 'node:fs';
 import path from 'node:path';
 
 /**
- * Lists a folder's entries with their `lstat` results. The file types from `readdir` are
- * unreliable: on Windows, it reports every file that OneDrive has synced as a symlink.
+ * Lists a folder's entries with their `lstat` results, except for system metadata files. The file
+ * types from `readdir` are unreliable: on Windows, it reports every file that OneDrive has synced
+ * as a symlink.
  */
 export const listFolder = (folder) =>
-  fs.readdirSync(folder).flatMap((name) => {
+  listWrittenNames(folder).flatMap((name) => {
     const stats = fs.lstatSync(path.join(folder, name), { throwIfNoEntry: false });
     return stats ? [{ name, stats }] : [];
   });
 
 /** Whether this is a metadata file created by macOS Finder or Windows Explorer. */
-export const isSystemFile = (name) => /^(\.DS_Store|\._.*|thumbs\.db|desktop\.ini)$/is.test(name);
+const isSystemFile = (name) => /^(\.DS_Store|\._.*|thumbs\.db|desktop\.ini)$/is.test(name);
 
-/** Lists the names in a folder, except for system metadata files. */
-export const listWrittenNames = (folder) =>
-  fs.readdirSync(folder).filter((name) => !isSystemFile(name));
+/**
+ * Lists the names in a folder, except for system metadata files. With `recursive`, it lists the
+ * relative paths in its subfolders too.
+ */
+export const listWrittenNames = (folder, { recursive = false } = {}) =>
+  fs.readdirSync(folder, { recursive }).filter((name) => !isSystemFile(path.basename(name)));

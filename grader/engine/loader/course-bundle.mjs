@@ -26,6 +26,12 @@ const UNBUNDLED_PACKAGES = ['esbuild', 'typescript', 'vitest'];
 const DEFINE_REQUIRE =
   "const require = process.getBuiltinModule('module').createRequire(import.meta.url);";
 
+/** A computed import bundles every file that it could match, including macOS's `._NAME` files. */
+const ignoreSystemFiles = {
+  name: 'system-files',
+  setup: ({ onLoad }) => onLoad({ filter: /[\\/]\._[^\\/]*$/ }, () => ({ contents: '' })),
+};
+
 function deleteOldBundles(root) {
   for (const name of fs.readdirSync(openBundleFolder(root))) {
     const kept = path.join(openBundleFolder(root), name);
@@ -69,6 +75,7 @@ export async function openCourseBundle(root, name, options) {
     define: { 'import.meta.dirname': JSON.stringify(path.join(root, 'grader/engine')) },
     plugins: [
       ...(options.plugins ?? []),
+      ignoreSystemFiles,
       useOriginals(root),
       importFromCourse(root, UNBUNDLED_PACKAGES),
     ],

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { listWrittenNames } from '../install/list-folder.mjs';
 import { renameWithRetry } from '../install/rename-with-retry.mjs';
 
 /** When this process began to load the course. A bundled copy of this module shares the value. */
@@ -17,7 +18,7 @@ export const fingerprint = ({ mtimeMs, ctimeMs, size }) => `${mtimeMs} ${ctimeMs
 export function checksumBundle(folder) {
   try {
     const hash = createHash('sha256');
-    for (const name of fs.readdirSync(folder).toSorted())
+    for (const name of listWrittenNames(folder).toSorted())
       if (name.endsWith('.mjs')) hash.update(name).update(fs.readFileSync(path.join(folder, name)));
     return hash.digest('hex');
   } catch {

@@ -1,6 +1,7 @@
 // Plain JavaScript, because commands start before a TypeScript loader is available.
 import fs from 'node:fs';
 import path from 'node:path';
+import { listWrittenNames } from '../install/list-folder.mjs';
 
 /** If `file` is a given file of the course in `root`, returns the path of its original. */
 function findOriginalPath(root, file) {
@@ -20,7 +21,7 @@ function matchGivenNames(root) {
   const names = fs
     .readdirSync(labs)
     .map((lab) => path.join(labs, lab, 'originals/given'))
-    .flatMap((folder) => (fs.existsSync(folder) ? fs.readdirSync(folder) : []))
+    .flatMap((folder) => (fs.existsSync(folder) ? listWrittenNames(folder) : []))
     .map((name) => path.basename(name, '.txt'));
   return `(${[...new Set(names)].join('|')})`;
 }

@@ -3,6 +3,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import { listWrittenNames } from '../install/list-folder.mjs';
 import type { Lab } from '../../kit/manifest.ts';
 import { normalizeLineEnds, readPlainFile } from '../loader/plain-file.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
@@ -17,7 +18,7 @@ type Texts = ReadonlyMap<string, string>;
 export function readPlayTexts({ folder }: Lab): Texts {
   const plays = `labs/${folder}/plays`;
   const fullPath = path.join(WORKSPACE, plays);
-  const names = fs.existsSync(fullPath) ? fs.readdirSync(fullPath) : [];
+  const names = fs.existsSync(fullPath) ? listWrittenNames(fullPath) : [];
   return new Map(
     names.map((name) => [`${plays}/${name}`, readPlainFile(path.join(fullPath, name)).text ?? '']),
   );

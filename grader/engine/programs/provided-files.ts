@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { listWrittenNames } from '../install/list-folder.mjs';
 import { listLabFiles } from './dependency-labs.ts';
 import { normalizeLineEnds, readPlainFile } from '../loader/plain-file.ts';
 import { RESTORE_COMMAND } from '../loader/replaced-files.ts';
@@ -22,8 +23,7 @@ const HARNESS = 'labs/harness';
 
 function listProvidedFiles(labs: readonly Lab[]): string[] {
   const given = labs.flatMap((lab) => lab.given.map((file) => `labs/${lab.folder}/${file}`));
-  const harness = fs
-    .readdirSync(path.join(ROOT, HARNESS), { recursive: true, encoding: 'utf8' })
+  const harness = listWrittenNames(path.join(ROOT, HARNESS), { recursive: true })
     .filter((file) => file.endsWith('.ts'))
     .map((file) => `${HARNESS}/${file.split(path.sep).join('/')}`);
   return [...given, ...harness].toSorted();

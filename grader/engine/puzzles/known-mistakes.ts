@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import { listWrittenNames } from '../install/list-folder.mjs';
 import type { Lab } from '../../kit/manifest.ts';
 import type { MutantDeclaration } from '../../kit/mutant.ts';
 import { lastStepOf } from '../../kit/scenario.ts';
@@ -39,7 +40,7 @@ export function parseDeclaration(source: string): Omit<MutantDeclaration, 'bug'>
 /** Reads only the course's mutants, because those in an instructor's suite are private. */
 export async function readKnownMistakes(lab: Lab): Promise<KnownMistake[]> {
   const folder = mutantFolder(lab);
-  const files = fs.existsSync(folder) ? fs.readdirSync(folder).toSorted() : [];
+  const files = fs.existsSync(folder) ? listWrittenNames(folder).toSorted() : [];
   const suite = await readSuite(lab);
   const puzzles = listPuzzleNames(lab);
   return files

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
+import { listWrittenNames } from '../../engine/install/list-folder.mjs';
 import { EXPORTS_VARIABLE } from '../../engine/loader/evaluate.ts';
 import { ROOT, solutionEntry, solutionFolder } from '../../engine/paths.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
@@ -17,7 +18,7 @@ export type Sources = ReadonlyMap<string, string>;
 
 export function readSolution(lab: Lab): Sources {
   const folder = solutionFolder(lab);
-  const files = fs.readdirSync(folder).filter((file) => file.endsWith('.ts'));
+  const files = listWrittenNames(folder).filter((file) => file.endsWith('.ts'));
   const read = (file: string): string => fs.readFileSync(path.join(folder, file), 'utf8');
   return new Map(files.toSorted().map((file) => [file, read(file)]));
 }

@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config';
 import openTests from '../../../vitest.config.ts';
 import { findTestedProgram } from '../../labs/tested-program.ts';
 import { allowMissingHelpers } from './allow-missing-helpers.ts';
+import { rerunOnSave } from './rerun-on-save.ts';
 import { resolveLabImports } from './resolve-lab-imports.ts';
 import { useBundledKit } from './use-bundled-kit.ts';
 import { useTestedProgram } from './use-tested-program.ts';
@@ -18,6 +19,7 @@ export default defineConfig({
         useTestedProgram(tested),
         allowMissingHelpers(path.dirname(tested.entry)),
         resolveLabImports(tested),
+        rerunOnSave(tested),
       ]
     : [],
 });

@@ -6,6 +6,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
+import { listWrittenNames } from '../../../engine/install/list-folder.mjs';
 import type { Files } from '../../workspace/course-files.ts';
 import { formatJson } from '../../workspace/workspace-settings.ts';
 import { hashFile, RECORD_FILE, type WorkspaceRecord } from '../../workspace/record.ts';
@@ -89,7 +90,7 @@ function isEditedOutsideUpdate(repository: Repository | undefined, file: string)
  */
 export function createEditDetector(root: string, record: WorkspaceRecord) {
   const copies = path.join(root, COPIES_FOLDER);
-  const pastUpdates = fs.existsSync(copies) ? fs.readdirSync(copies) : [];
+  const pastUpdates = fs.existsSync(copies) ? listWrittenNames(copies) : [];
   const installTimes = listInstallTimes(root, record, pastUpdates);
   const repository = Repository.find(root);
   return (file: string): boolean => {

@@ -1,6 +1,7 @@
 /** Generates the type checker worker's source, using the same compiler options as `labs/`. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { listWrittenNames } from '../../../engine/install/list-folder.mjs';
 import { findOriginal } from '../../../engine/loader/skeletons.ts';
 import { packageFolder, ROOT } from '../../../engine/paths.ts';
 import { listLabFiles } from '../../../engine/programs/dependency-labs.ts';
@@ -24,8 +25,7 @@ function readLibraries(wanted: readonly string[], packages: string): Entry[] {
 }
 
 function readHarness(): Entry[] {
-  const own = fs
-    .readdirSync(path.join(ROOT, 'labs/harness'), { recursive: true, encoding: 'utf8' })
+  const own = listWrittenNames(path.join(ROOT, 'labs/harness'), { recursive: true })
     .map((name) => `labs/harness/${name.replaceAll(path.sep, '/')}`)
     .filter((file) => file.endsWith('.ts') && !/\/real\/|\.test\.ts$/.test(file))
     .toSorted();
@@ -34,7 +34,9 @@ function readHarness(): Entry[] {
     `labs/${name}`,
     fs.readFileSync(path.join(node, name), 'utf8'),
   ]);
-  const globals = fs.readdirSync(path.join(ROOT, 'labs')).filter((name) => name.endsWith('.d.ts'));
+  const globals = listWrittenNames(path.join(ROOT, 'labs')).filter((name) =>
+    name.endsWith('.d.ts'),
+  );
   const files = [...own, ...globals.map((name) => `labs/${name}`)];
   return [...files.map((file): Entry => [file, readSource(file)]), ...asserts];
 }
