@@ -100,10 +100,8 @@ test.each([[[]], [['--suites', 'yarn-suite']]])(
     if (flags.length > 0) await course.run(['suite', 'new', 'lab1', 'yarn-suite']);
     const owner = { packageLocation: './', packageDependencies: [], linkType: 'SOFT' };
     const state = JSON.stringify({ packageRegistryData: [['home', [['workspace:.', owner]]]] });
-    course.write(
-      '../.pnp.cjs',
-      `const RAW_RUNTIME_STATE = '${state}';\nhydrateRuntimeState(JSON.parse(RAW_RUNTIME_STATE), {});`,
-    );
+    const use = 'hydrateRuntimeState(JSON.parse(RAW_RUNTIME_STATE), {});';
+    course.write('../.pnp.cjs', `const RAW_RUNTIME_STATE = '${state}';\n${use}`);
     onTestFinished(() => fs.rmSync(course.path('../.pnp.cjs')));
     const { code, out } = await course.run(['grade', 'lab1a', '--seeds', '1', ...flags]);
     expect([code, out]).toEqual([2, expect.stringMatching(/esbuild says: [^]*\.\.\/\.pnp\.cjs/)]);
