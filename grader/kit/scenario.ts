@@ -1,5 +1,6 @@
 import type { DiskDials, LinkDials, Millis, Plain } from '#harness';
 import type { Story } from './story.ts';
+import type { Cases } from './cases.ts';
 import type { Costs } from './costs.ts';
 
 /** A `crash`, or a message that is `lost`, duplicated (`again`) or delayed (`late`). */
@@ -35,6 +36,8 @@ export type Scenario = {
    * one occurs. The scenario earns its points only if each occurs with at least one seed.
    */
   readonly witnesses: Readonly<Record<string, string>>;
+  /** Situations that only some seeds test. `run` asks for each with `story.isCase`. */
+  readonly cases?: Cases;
   /** IDs of rules to check in addition to the lab's default rules for these `steps`. */
   readonly extraRules?: readonly string[];
   /** Also checks all efficiency rules. Off by default in built-in scenarios. */

@@ -1,11 +1,13 @@
 import path from 'node:path';
+import { findUnreachedCases } from '../../kit/cases.ts';
+import type { Scenario } from '../../kit/scenario.ts';
 import { allScenarioIds, type Lab } from '../../kit/manifest.ts';
 import { findAnchorProblem, type MarkdownPages } from './links.ts';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
 
 /** The scenario fields that this check needs. The compiler checks the rest. */
-export type ScenarioHeading = {
+export type ScenarioHeading = Partial<Pick<Scenario, 'cases' | 'seeds' | 'shape'>> & {
   readonly steps: readonly string[];
   readonly points: number;
   readonly title: string;
@@ -14,7 +16,7 @@ export type ScenarioHeading = {
 
 export type LoadHeading = (file: string) => Promise<ScenarioHeading>;
 
-/** Checks scenario IDs, titles, notes and points, and that each manifest matches its folder. */
+/** Checks scenario IDs, titles, notes, points and cases, and each manifest against its folder. */
 export async function checkScenarios(
   tree: FileTree,
   pages: MarkdownPages,
@@ -40,6 +42,7 @@ export async function checkScenarios(
         ...findIdProblems(id, heading, lab),
         ...findTitleProblems(heading.title),
         ...findNoteProblems(heading.note, pages),
+        ...findCaseProblems(tree.read(file), heading, lab),
       ].forEach(say);
       if (!Number.isInteger(heading.points))
         say(`is worth ${heading.points} points. Use a whole number, as Classroom 50 requires.`);
@@ -65,6 +68,23 @@ function findIdProblems(id: string, { steps }: ScenarioHeading, lab: Lab): strin
   return [
     ...problems,
     ...unknown.map((step) => `shows a step ${step}, which ${manifestFile(lab)} does not know.`),
+  ];
+}
+
+/** Finds cases that grading never runs, and branches on the seed that have no name. */
+function findCaseProblems(source: string, heading: ScenarioHeading, lab: Lab): string[] {
+  const { cases = {}, shape = 'story', seeds = lab.seeds[shape] } = heading;
+  const used = new Set([...source.matchAll(/\bCASES\.(\w+)/g)].map(([, key = '']) => key));
+  const unnamed = /\b(seedNumber|isNthSeed|isLongRun)\(/.exec(source)?.[1];
+  return [
+    ...findUnreachedCases(cases, seeds),
+    ...Object.keys(cases)
+      .filter((key) => !used.has(key))
+      .map((key) => `never asks for its case ${key}. Call story.isCase(CASES.${key}).`),
+    ...(used.size > 0 && !heading.cases
+      ? ['uses cases without listing them. Add cases: CASES.']
+      : []),
+    ...(unnamed ? [`calls ${unnamed}. Declare a case instead, so that reports can name it.`] : []),
   ];
 }
 

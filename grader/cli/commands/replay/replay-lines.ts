@@ -4,6 +4,7 @@ import type { SavedFailure } from '../../../engine/saved/failure-format.ts';
 import { describeCourseChange } from '../../../engine/saved/course-release.ts';
 import { stepProgress } from '../../../engine/grading/score.ts';
 import { locateSuiteError } from '../../../engine/suites/suite-mistakes.ts';
+import { escapeControlChars } from '../../../engine/base/escape-control-chars.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import type { ReplayDivergence, RunWithTrace } from '../../../engine/host/protocol.ts';
 import type { ReplayReport } from '../../../engine/replay.ts';
@@ -13,7 +14,7 @@ import {
   proofCodeLines,
   windowCodeLines,
 } from '../../../formats/text/code-lines.ts';
-import { failureLines } from '../../../formats/text/failure-lines.ts';
+import { caseLines, failureLines } from '../../../formats/text/failure-lines.ts';
 import { splitPrints } from '../../../formats/text/print-lines.ts';
 import { runTimelineLines } from '../../../formats/text/run-timeline.ts';
 import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
@@ -127,9 +128,10 @@ export function conclusionLines(
   // been saved by a release that traced different probes.
   const isSameFailure =
     row.verdict === 'fail' && replayed.trace?.run.digest === savedFailure?.digest;
+  const cases = escapeControlChars(savedFailure?.cases ?? replayed.cases);
   return [
     ...(row.verdict === 'pass'
-      ? [`${style.green(`✓ ${id}`)}  ${passed}`]
+      ? [`${style.green(`✓ ${id}`)}  ${passed}`, ...caseLines(cases, style)]
       : row.verdict === 'not-started'
         ? notStartedLines(row, lab)
         : failureLines(

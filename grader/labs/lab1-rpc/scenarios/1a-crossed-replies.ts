@@ -1,5 +1,4 @@
 import { defineScenario, JUNK, type BankStory } from '#kit/lab1';
-import { isNthSeed } from '#kit/wide';
 
 async function replyAfterRestart(story: BankStory): Promise<void> {
   const { nemesis } = story;
@@ -25,12 +24,17 @@ async function replyAfterRestart(story: BankStory): Promise<void> {
   await call;
 }
 
+const CASES = {
+  restart: { seeds: [6], every: 10, name: 'a reply arrives after its client has restarted' },
+};
+
 export default defineScenario({
   steps: ['A1'],
   points: 4,
   title: 'each call gets its own reply, even if replies arrive out of order.',
   note: '04-messages-and-rpc#match-replies',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     crossed: 'the replies to the first two calls arrived out of order',
     late: 'a stale reply to the first call arrived while only the third was pending',
@@ -84,6 +88,6 @@ export default defineScenario({
     both.release();
     story.witness('together', both.count >= pair.length);
     await Promise.all(deposits);
-    if (isNthSeed(story, 6)) await replyAfterRestart(story);
+    if (story.isCase(CASES.restart)) await replyAfterRestart(story);
   },
 });

@@ -1,5 +1,5 @@
 import { defineScenario, drawWrite, MAX_OPEN, type BankStory } from '#kit/lab1';
-import { OVER_1024, isNthSeed, seedNumber } from '#kit/wide';
+import { OVER_1024 } from '#kit/wide';
 
 /** Long enough for over a thousand requests, since a client must retry at least every 2 s. */
 const LONG_WAIT = 2_100_000;
@@ -27,6 +27,11 @@ async function callSilentServers(story: BankStory): Promise<void> {
   await story.sleep(2000);
 }
 
+const CASES = {
+  silentServers: { seeds: [1], every: 2, name: 'many calls go to servers that do not exist' },
+  manyLosses: { seeds: [2], every: 10, name: 'over a thousand requests are lost' },
+};
+
 export default defineScenario({
   steps: ['A3', 'A4'],
   points: 4,
@@ -35,6 +40,7 @@ export default defineScenario({
   cites: 'Birrell & Nelson 1984, §3.1',
   shape: 'story',
   extraRules: ['keeps-trying', 'quiet-after-end'],
+  cases: CASES,
   witnesses: {
     request: 'a request was lost',
     reply: 'two replies to one call were lost',
@@ -64,7 +70,7 @@ export default defineScenario({
     nemesis.endAllFaults();
     await last;
     await story.sleep(2000);
-    if (seedNumber(story) % 2 === 1) await callSilentServers(story);
-    if (isNthSeed(story, 2)) await loseThousandRequests(story);
+    if (story.isCase(CASES.silentServers)) await callSilentServers(story);
+    if (story.isCase(CASES.manyLosses)) await loseThousandRequests(story);
   },
 });

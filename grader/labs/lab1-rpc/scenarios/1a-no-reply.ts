@@ -1,5 +1,8 @@
 import { defineScenario, MAX_OPEN } from '#kit/lab1';
-import { isNthSeed } from '#kit/wide';
+
+const CASES = {
+  longDeadline: { seeds: [4], every: 10, name: 'a call has more time than the default' },
+};
 
 export default defineScenario({
   steps: ['A2'],
@@ -8,6 +11,7 @@ export default defineScenario({
   note: '04-messages-and-rpc#every-call-ends',
   shape: 'story',
   extraRules: ['ends-by-deadline'],
+  cases: CASES,
   witnesses: { executed: 'a call was executed but returned unknown' },
   async run(story) {
     const { nemesis, dice } = story;
@@ -44,7 +48,7 @@ export default defineScenario({
       await story.sleep(10);
     }
     await Promise.all(crowd);
-    if (!isNthSeed(story, 4)) return;
+    if (!story.isCase(CASES.longDeadline)) return;
 
     story.note('One call has more time than the default.');
     await story.deposit('c1', amount, { to: 'nobody', within: 25_000 });

@@ -1,11 +1,12 @@
 import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
-import { drawDuration, seedNumber, isNthSeed } from '#kit/wide';
+import { drawDuration } from '#kit/wide';
 
-/**
- * Processing times in ms for the first two seeds. The long one catches a server whose in-progress
- * marker expires.
- */
-const THINK = [300, 150_000];
+/** Picks a processing time in ms. The longest catches a server whose in-progress marker expires. */
+function pickThinkTime(story: BankStory): number {
+  if (story.isCase(CASES.quick)) return 300;
+  if (story.isCase(CASES.slow)) return 150_000;
+  return Math.round(drawDuration(story.dice, 300, 30_000));
+}
 
 /** Each call has its own client, because overlapping calls from one client need step B4. */
 async function overlapCalls(story: BankStory): Promise<void> {
@@ -20,6 +21,12 @@ async function overlapCalls(story: BankStory): Promise<void> {
   await Promise.all(calls);
 }
 
+const CASES = {
+  quick: { seeds: [1], name: 'the bank works on a call for 300 ms' },
+  slow: { seeds: [2], name: 'the bank works on a call for 150 seconds' },
+  twoClients: { seeds: [4], every: 10, name: "two clients' requests arrive together" },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 5,
@@ -28,10 +35,11 @@ export default defineScenario({
   shape: 'story',
   explores: ['lost', 'again', 'late'],
   finalCheck: { skip: 'the bank is too slow, and a duplicate after a newer write needs step B4' },
+  cases: CASES,
   witnesses: { early: 'a duplicate request arrived while the call was in progress' },
   async run(story) {
     const { nemesis, dice } = story;
-    const think = THINK[seedNumber(story) - 1] ?? Math.round(drawDuration(dice, 300, 30_000));
+    const think = pickThinkTime(story);
     story.addBank({ think });
     story.addClients(['c1']);
     const memo = story.nextMemo();
@@ -58,6 +66,6 @@ export default defineScenario({
     // If the server wrongly accepted a duplicate, give it time to finish executing. We normally
     // wait for a read, but a very slow bank would miss the read's deadline, so then we sleep.
     await (think > 500 ? story.sleep(think) : story.balance('c1'));
-    if (isNthSeed(story, 4)) await overlapCalls(story);
+    if (story.isCase(CASES.twoClients)) await overlapCalls(story);
   },
 });

@@ -1,5 +1,5 @@
 import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
-import { OVER_128, isNthSeed } from '#kit/wide';
+import { OVER_128 } from '#kit/wide';
 
 /** The length of a long owner name: about a third of the maximum datagram size. */
 const LONG_NAME = 20_000;
@@ -23,6 +23,11 @@ async function loseRefusal(story: BankStory): Promise<void> {
   await story.call('c1', 'closeAccount' as 'balance', { memo, account: 'alice' });
 }
 
+const CASES = {
+  longReply: { seeds: [2], every: 10, name: 'a very long reply is lost 130 times' },
+  refusal: { seeds: [4], every: 10, name: 'the refusal of an unknown method is lost' },
+};
+
 export default defineScenario({
   steps: ['B2'],
   points: 2,
@@ -30,6 +35,7 @@ export default defineScenario({
   note: '05-exactly-once#name-the-call',
   cites: 'Birrell & Nelson 1984, §3.1',
   shape: 'story',
+  cases: CASES,
   witnesses: { again: 'a duplicate request arrived after its call had been executed' },
   async run(story) {
     const { nemesis } = story;
@@ -45,7 +51,7 @@ export default defineScenario({
     }
     story.witness('again', askedAgain.size === 3);
     nemesis.endAllFaults();
-    if (isNthSeed(story, 2)) await loseLongReplies(story);
-    if (isNthSeed(story, 4)) await loseRefusal(story);
+    if (story.isCase(CASES.longReply)) await loseLongReplies(story);
+    if (story.isCase(CASES.refusal)) await loseRefusal(story);
   },
 });

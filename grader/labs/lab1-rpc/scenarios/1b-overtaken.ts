@@ -1,5 +1,4 @@
 import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
-import { seedNumber } from '#kit/wide';
 
 /** Enough calls to overflow a server's fixed-size window of recent calls. */
 const MANY = 140;
@@ -39,12 +38,17 @@ async function overtakeOften(story: BankStory): Promise<void> {
   await Promise.all(calls);
 }
 
+const CASES = {
+  often: { seeds: [2], every: 8, name: '140 newer calls overtake two pending ones' },
+};
+
 export default defineScenario({
   steps: ['B4'],
   points: 4,
   title: 'a call is executed even if a newer call arrives first.',
   note: '05-exactly-once#keep-the-answer',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     overtaken: 'a call was executed after a later call by the same client',
     again: 'all four calls were retried after they had been executed',
@@ -73,6 +77,6 @@ export default defineScenario({
     story.witness('again', askedAgain.size === memos.length);
     nemesis.endAllFaults();
     await Promise.all(calls);
-    if (seedNumber(story) % 8 === 2) await overtakeOften(story);
+    if (story.isCase(CASES.often)) await overtakeOften(story);
   },
 });

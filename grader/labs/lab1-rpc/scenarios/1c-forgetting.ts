@@ -1,5 +1,5 @@
 import type { Millis, NodeId } from '#harness';
-import { isLongRun, defineScenario, executeOutOfOrder, type BankStory } from '#kit/lab1';
+import { defineScenario, executeOutOfOrder, type BankStory } from '#kit/lab1';
 
 const NODES = ['c1', 'c2', 'c3', 'c4'];
 /** The number of calls that each client completes per round while an older call stays pending. */
@@ -25,10 +25,59 @@ async function setOwner(
 const copyFirstMessages = ({ nemesis }: BankStory, from: NodeId): { release(): void }[] =>
   ['note', 'request'].map((kind) => nemesis.holdCopy({ from, kind, times: 1 }));
 
+/** The bank must not execute a call again after it has discarded the result. */
 async function deliverLateCopies(story: BankStory, copies: { release(): void }[]): Promise<void> {
   story.note('A late duplicate of the first request arrives from each client.');
   for (const copy of copies) copy.release();
   await story.sleep(100);
+}
+
+/** The bank must not keep a result forever just because its client never received it. */
+async function abandonCalls(story: BankStory): Promise<void> {
+  const { nemesis } = story;
+  story.note('One call per client returns unknown, and will never be retried.');
+  const stale = NODES.map(() => story.nextMemo());
+  const unheard = nemesis.drop({ from: 'bank', where: story.matchCalls(...stale) });
+  await Promise.all(NODES.map((node, i) => setOwner(story, node, stale[i], { within: 4500 })));
+  await story.sleep(LAST_REPLY);
+  unheard.lift();
+}
+
+/** The bank must keep a pending call's result through many newer calls and a crash. */
+async function overtakePendingCalls(story: BankStory): Promise<void> {
+  const { nemesis, dice } = story;
+  const answered = new Map<NodeId, number>();
+  let open: string[] = [];
+  let length = 0;
+  story.on('deliver', ({ node, from, message }) => {
+    if (node !== 'bank') return;
+    const others = answered.get(from) ?? 0;
+    if (others < 50 || !open.includes(story.memoOf(message, from, node) ?? '')) return;
+    story.witness('old', [...answered.values()].reduce((sum, calls) => sum + calls, 0) >= 256);
+  });
+  const setOwnerRepeatedly = async (node: NodeId, times: number): Promise<void> => {
+    for (let n = 1; n <= times; n++) {
+      const returned = await setOwner(story, node);
+      length += returned;
+      answered.set(node, n);
+    }
+  };
+  for (const others of story.isCase(CASES.long) ? LONG : SHORT) {
+    story.note(`One call per client stays pending while ${others} others are answered.`);
+    open = NODES.map(() => story.nextMemo());
+    const lost = nemesis.drop({ from: 'bank', where: story.matchCalls(...open) });
+    const calls = NODES.map((node, i) => setOwner(story, node, open[i], { within: 600_000 }));
+    await story.until(() => open.every((memo) => story.isExecuted(memo)));
+    await Promise.all(NODES.map((node) => setOwnerRepeatedly(node, others)));
+
+    story.note('The bank crashes, and the pending calls are retried.');
+    nemesis.crash('bank', { for: dice.between(30, 300) });
+    lost.lift();
+    story.world.declareCalm();
+    await Promise.all(calls);
+    answered.clear();
+  }
+  story.witness('much', length > 5e5);
 }
 
 /** The pending calls' numbers cross from 9 to 10, where string order and numeric order differ. */
@@ -43,6 +92,11 @@ async function retryManyAtOnce(story: BankStory): Promise<void> {
   await Promise.all(memos.map(deposit));
 }
 
+const CASES = {
+  long: { seeds: [1], every: 2, name: 'the calls return over half a megabyte' },
+  outOfOrder: { seeds: [2], every: 2, name: 'calls are overtaken, and many retry at once' },
+};
+
 export default defineScenario({
   steps: ['C2'],
   points: 4,
@@ -51,58 +105,25 @@ export default defineScenario({
   cites: 'Liskov, Shrira & Wroclawski 1991',
   shape: 'story',
   extraRules: ['bounds-server-memory'],
+  cases: CASES,
   witnesses: {
     old: 'a call was retried after 50 newer calls by its client, and 256 in total',
     much: 'calls returned more than half a megabyte in total',
     copies: 'a late duplicate arrived from every client',
   },
   async run(story) {
-    const { nemesis, dice } = story;
-    const answered = new Map<NodeId, number>();
-    let open: string[] = [];
-    let [copies, length] = [0, 0];
-    story.on('deliver', ({ node, from, copy, message }) => {
-      if (node !== 'bank') return;
-      story.witness('copies', copy === 2 && ++copies === NODES.length);
-      const others = answered.get(from) ?? 0;
-      if (others < 50 || !open.includes(story.memoOf(message, from, node) ?? '')) return;
-      story.witness('old', [...answered.values()].reduce((sum, calls) => sum + calls, 0) >= 256);
+    let copies = 0;
+    story.on('deliver', ({ node, copy }) => {
+      story.witness('copies', node === 'bank' && copy === 2 && ++copies === NODES.length);
     });
-    const setOwnerRepeatedly = async (node: NodeId, times: number): Promise<void> => {
-      for (let n = 1; n <= times; n++) {
-        const returned = await setOwner(story, node);
-        length += returned;
-        answered.set(node, n);
-      }
-    };
     story.addBank();
     story.addClients(NODES);
-
     const kept = NODES.flatMap((from) => copyFirstMessages(story, from));
-    story.note('One call per client returns unknown, and will never be retried.');
-    const stale = NODES.map(() => story.nextMemo());
-    const unheard = nemesis.drop({ from: 'bank', where: story.matchCalls(...stale) });
-    await Promise.all(NODES.map((node, i) => setOwner(story, node, stale[i], { within: 4500 })));
-    await story.sleep(LAST_REPLY);
-    unheard.lift();
-    for (const others of isLongRun(story) ? LONG : SHORT) {
-      story.note(`One call per client stays pending while ${others} others are answered.`);
-      open = NODES.map(() => story.nextMemo());
-      const lost = nemesis.drop({ from: 'bank', where: story.matchCalls(...open) });
-      const calls = NODES.map((node, i) => setOwner(story, node, open[i], { within: 600_000 }));
-      await story.until(() => open.every((memo) => story.isExecuted(memo)));
-      await Promise.all(NODES.map((node) => setOwnerRepeatedly(node, others)));
-
-      story.note('The bank crashes, and the pending calls are retried.');
-      nemesis.crash('bank', { for: dice.between(30, 300) });
-      lost.lift();
-      story.world.declareCalm();
-      await Promise.all(calls);
-      answered.clear();
-    }
-    story.witness('much', length > 5e5);
+    await abandonCalls(story);
+    await overtakePendingCalls(story);
     await deliverLateCopies(story, kept);
-    if (!isLongRun(story)) await executeOutOfOrder(story);
-    if (!isLongRun(story)) await retryManyAtOnce(story);
+    if (!story.isCase(CASES.outOfOrder)) return;
+    await executeOutOfOrder(story);
+    await retryManyAtOnce(story);
   },
 });

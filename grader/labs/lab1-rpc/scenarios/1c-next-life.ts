@@ -1,5 +1,5 @@
-import { defineScenario, isLongRun, type BankStory } from '#kit/lab1';
-import { OVER_256, isNthSeed, restartAgainAndAgain } from '#kit/wide';
+import { defineScenario, type BankStory } from '#kit/lab1';
+import { OVER_256, restartAgainAndAgain } from '#kit/wide';
 
 /** Makes a call, and returns how long after its first request the server began to work on it. */
 async function measureLag(story: BankStory, think: number): Promise<number> {
@@ -26,12 +26,18 @@ const makeThreeCalls = (
   story.call('c1', 'deposit', { memo: c, account: 'carol', amount }, LONG_WAIT),
 ];
 
+const CASES = {
+  crashAfter: { seeds: [1], every: 2, name: 'the second crash follows the retried call' },
+  manyRestarts: { seeds: [2], every: 10, name: 'the bank restarts 260 times' },
+};
+
 export default defineScenario({
   steps: ['C1'],
   points: 5,
   title: 'a restarted server returns the same result as before the crash.',
   note: '05-exactly-once#one-save',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     later: 'the bank replied to a call that it had executed before a restart',
     midway: 'the bank crashed while a call was in progress',
@@ -70,12 +76,12 @@ export default defineScenario({
     story.witness('midway', !story.isExecuted(midway) && entered === 1);
     nemesis.crash('bank', { for: dice.between(50, 400) });
     await story.sleep(dice.between(400, 1000));
-    if (isLongRun(story)) await story.until(() => story.isExecuted(midway));
+    if (story.isCase(CASES.crashAfter)) await story.until(() => story.isExecuted(midway));
 
     story.note('The bank crashes again soon after its restart.');
     nemesis.crash('bank', { for: dice.between(50, 400) });
     await story.sleep(400);
-    if (isNthSeed(story, 2)) await restartAgainAndAgain(story, 'bank', OVER_256);
+    if (story.isCase(CASES.manyRestarts)) await restartAgainAndAgain(story, 'bank', OVER_256);
     await story.call('c2', 'setOwner', { account: 'joint', owner: 'bob' });
     await story.deposit('c2', amount);
     lost.lift();

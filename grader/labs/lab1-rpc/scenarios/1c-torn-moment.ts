@@ -1,6 +1,5 @@
 import type { Millis } from '#harness';
 import { defineScenario, sendStrangeMessages, drawWrite, type BankStory } from '#kit/lab1';
-import { isNthSeed } from '#kit/wide';
 
 const INSTANTS = [
   'while it works on',
@@ -35,6 +34,10 @@ function crashAt(
   }
 }
 
+const CASES = {
+  strangeMessages: { seeds: [4], every: 10, name: 'the bank receives unexpected messages' },
+};
+
 export default defineScenario({
   steps: ['C1'],
   points: 6,
@@ -42,6 +45,7 @@ export default defineScenario({
   note: '05-exactly-once#one-save',
   cites: 'Gray 1978',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     torn: 'the bank crashed during a save',
     untold: 'the bank crashed after saving a call and before replying to it',
@@ -75,6 +79,6 @@ export default defineScenario({
       await call;
       await story.sleep(dice.between(20, 60));
     }
-    if (isNthSeed(story, 4)) await sendStrangeMessages(story);
+    if (story.isCase(CASES.strangeMessages)) await sendStrangeMessages(story);
   },
 });

@@ -1,5 +1,4 @@
 import { defineScenario, type BankStory } from '#kit/lab1';
-import { isNthSeed } from '#kit/wide';
 
 async function intendDuringOutage(story: BankStory): Promise<void> {
   story.note('A second client gets an intent for a branch that is down, and one for the bank.');
@@ -24,6 +23,10 @@ async function intendDuringOutage(story: BankStory): Promise<void> {
   await Promise.all([...outcomes, story.outcome('c2', finished)]);
 }
 
+const CASES = {
+  outage: { seeds: [2], every: 10, name: 'an intent waits for a bank that is down' },
+};
+
 export default defineScenario({
   steps: ['D1'],
   points: 2,
@@ -32,6 +35,7 @@ export default defineScenario({
   cites: 'Gray 1978',
   shape: 'story',
   extraRules: ['keeps-trying', 'quiet-after-end'],
+  cases: CASES,
   witnesses: { together: 'two intents were accepted before the bank had executed either' },
   async run(story) {
     const { nemesis, dice } = story;
@@ -53,6 +57,6 @@ export default defineScenario({
     const last = story.nextMemo();
     await intend(last);
     await story.outcome('c1', `rent ${last}`);
-    if (isNthSeed(story, 2)) await intendDuringOutage(story);
+    if (story.isCase(CASES.outage)) await intendDuringOutage(story);
   },
 });

@@ -12,7 +12,7 @@ import {
   type BankStory,
   type DrawnCall,
 } from '#kit/lab1';
-import { drawDuration, seedNumber } from '#kit/wide';
+import { drawDuration } from '#kit/wide';
 
 const BUSY = 4000;
 const NODES = ['c1', 'c2'];
@@ -56,9 +56,9 @@ async function runIntent(story: BankStory, plan: IntentPlan): Promise<void> {
   await story.forget(node, name);
 }
 
-/** Plans 12 intents across two nodes or, on some seeds, the maximum of 16 on one node. */
+/** Plans 12 intents across two nodes or the maximum of 16 on one node. */
 function planIntents(story: BankStory): IntentPlan[] {
-  const isCrowded = seedNumber(story) % 4 === 2;
+  const isCrowded = story.isCase(CASES.crowded);
   const drawCall = createCallDrawer(story);
   return drawNames(story.dice, isCrowded ? 16 : 12).map((name, i) => ({
     node: isCrowded || i < 6 ? 'c1' : 'c2',
@@ -70,27 +70,38 @@ function planIntents(story: BankStory): IntentPlan[] {
   }));
 }
 
+/** Resumes a client's intents whenever it starts, and records the crashes that each intent sees. */
+function followRestarts(story: BankStory, plans: readonly IntentPlan[]): void {
+  story.on('crash', ({ node: down }) => {
+    for (const { node, promised, hasOutcome, crashed } of plans) {
+      if (promised && !hasOutcome) crashed.add(down);
+      story.witness('both', crashed.has(node) && crashed.has('bank'));
+    }
+  });
+  story.on('start', ({ node }) => {
+    if (story.isEnding) return;
+    for (const one of plans) if (one.node === node && !one.forgotten) void runIntent(story, one);
+  });
+}
+
+const CASES = {
+  crowded: { seeds: [2], every: 4, name: 'one client has 16 intents' },
+  long: { seeds: [3], every: 4, name: 'the faults last at least 15 seconds' },
+};
+
 export default defineScenario({
   steps: ['D4'],
   points: 5,
   title: 'each intent is carried out exactly once, despite crashes and network faults.',
   note: '05-exactly-once#intents',
   shape: 'swarm',
+  cases: CASES,
   witnesses: { both: 'a client and the bank both crashed while an intent was pending' },
   async run(story) {
     const { nemesis, dice } = story;
     const plans = planIntents(story);
-    const busy = seedNumber(story) % 4 === 3 ? drawDuration(dice, 15_000) : BUSY;
-    story.on('crash', ({ node: down }) => {
-      for (const { node, promised, hasOutcome, crashed } of plans) {
-        if (promised && !hasOutcome) crashed.add(down);
-        story.witness('both', crashed.has(node) && crashed.has('bank'));
-      }
-    });
-    story.on('start', ({ node }) => {
-      if (story.isEnding) return;
-      for (const one of plans) if (one.node === node && !one.forgotten) void runIntent(story, one);
-    });
+    const busy = story.isCase(CASES.long) ? drawDuration(dice, 15_000) : BUSY;
+    followRestarts(story, plans);
     for (const id of ['bank', 'branch']) story.addBank({ think: dice.integer(0, 30) }, id);
     for (const node of NODES) story.addNode(node, { durable: true, clients: 1 });
 

@@ -1,5 +1,5 @@
 import { defineScenario, drawWrite, type BankStory } from '#kit/lab1';
-import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
+import { OVER_256, repeatInBatches } from '#kit/wide';
 
 async function makeManyIntents(story: BankStory): Promise<void> {
   story.note(`${OVER_256} more intents follow. None is forgotten.`);
@@ -26,6 +26,11 @@ async function keepRefusal(story: BankStory): Promise<void> {
   await story.outcome('c1', 'close');
 }
 
+const CASES = {
+  manyIntents: { seeds: [2], every: 10, name: 'the client keeps 260 more outcomes' },
+  refusal: { seeds: [4], every: 10, name: 'the saved outcome is a refusal' },
+};
+
 export default defineScenario({
   steps: ['D3'],
   points: 2,
@@ -33,6 +38,7 @@ export default defineScenario({
   note: '05-exactly-once#intents',
   cites: 'Saltzer, Reed & Clark 1984',
   shape: 'story',
+  cases: CASES,
   witnesses: { again: 'the client reported its outcomes again while the bank was down' },
   async run(story) {
     const { nemesis, dice } = story;
@@ -44,7 +50,7 @@ export default defineScenario({
     story.note('The client reports the outcomes of a few intents.');
     for (const memo of memos) await story.intend('c1', memo, ...drawWrite(story, memo));
     await outcomes();
-    if (isNthSeed(story, 2)) await makeManyIntents(story);
+    if (story.isCase(CASES.manyIntents)) await makeManyIntents(story);
 
     story.note('Both nodes crash. Only the client restarts, and it is asked for the outcomes.');
     nemesis.crash('bank');
@@ -53,6 +59,6 @@ export default defineScenario({
     await story.sleep(away + 1);
     await outcomes();
     story.witness('again');
-    if (isNthSeed(story, 4)) await keepRefusal(story);
+    if (story.isCase(CASES.refusal)) await keepRefusal(story);
   },
 });

@@ -1,4 +1,4 @@
-import { isLongRun, defineScenario, type BankStory } from '#kit/lab1';
+import { defineScenario, type BankStory } from '#kit/lab1';
 
 /**
  * The number of batches in each phase. The `SHORT` phase has small results and client crashes. The
@@ -45,6 +45,7 @@ async function crashAfterOutcome(story: BankStory, memo: string, after: number):
   await story.forget('c1', refused);
 }
 
+/** An intent that starts just as a reply arrives must survive a crash. */
 async function intendRightAfterReply(
   story: BankStory,
   answered: string,
@@ -129,6 +130,31 @@ async function forgetAndWait(story: BankStory): Promise<void> {
   await story.sleep(5000);
 }
 
+/** Outcomes that haven't been forgotten yet must survive a crash. */
+async function forgetBetweenCrashes(story: BankStory): Promise<void> {
+  const { dice } = story;
+  story.note(`${SHORT * BATCH_SIZE} intents finish and are forgotten between crashes.`);
+  const crashes = dice.shuffled([0, 1, 2, 3, 4]).slice(0, 2);
+  for (let n = 0; n < SHORT; n++) {
+    await batch(story, { late: crashes.includes(n) ? dice.integer(1, BATCH_SIZE) : 0 });
+  }
+}
+
+/** Neither the client nor the bank may keep the results of forgotten intents. */
+async function forgetLargeResults(story: BankStory): Promise<void> {
+  const long = story.isCase(CASES.long) ? LONG : 2;
+  story.note(`${long * BATCH_SIZE} more intents follow, with large results.`);
+  for (let n = 0; n < long; n++) await batch(story, { length: LENGTH });
+  story.witness('long', long === LONG);
+  story.nemesis.endAllFaults();
+  await story.sleep(5000);
+}
+
+const CASES = {
+  long: { seeds: [1], every: 2, name: '110 large results are forgotten' },
+  staysUp: { seeds: [2], every: 2, name: 'a client forgets an intent, and stays up' },
+};
+
 export default defineScenario({
   steps: ['D4'],
   points: 2,
@@ -137,6 +163,7 @@ export default defineScenario({
   cites: 'Saltzer, Reed & Clark 1984',
   shape: 'story',
   extraRules: ['bounds-client-memory', 'bounds-server-memory', 'quiet-after-end'],
+  cases: CASES,
   witnesses: {
     lives: 'an outcome was reported before and after a restart',
     between: 'a client crashed soon after a reply, and its next call was executed',
@@ -144,7 +171,7 @@ export default defineScenario({
     long: `the large results of ${LONG * BATCH_SIZE} calls were forgotten`,
   },
   async run(story) {
-    const { nemesis, dice } = story;
+    const { dice } = story;
     const memos = [story.nextMemo(), story.nextMemo()] as const;
     const [answered, next, unwanted] = [story.nextMemo(), story.nextMemo(), story.nextMemo()];
     story.addBank();
@@ -161,20 +188,11 @@ export default defineScenario({
     story.note('An intent is forgotten while the bank cannot be reached.');
     await forgetBeforeExecution(story, unwanted);
 
-    story.note(`${SHORT * BATCH_SIZE} intents finish and are forgotten between crashes.`);
-    const crashes = dice.shuffled([0, 1, 2, 3, 4]).slice(0, 2);
-    for (let n = 0; n < SHORT; n++) {
-      await batch(story, { late: crashes.includes(n) ? dice.integer(1, BATCH_SIZE) : 0 });
-    }
-    const long = isLongRun(story) ? LONG : 2;
-    story.note(`${long * BATCH_SIZE} more intents follow, with large results.`);
-    for (let n = 0; n < long; n++) await batch(story, { length: LENGTH });
-    story.witness('long', long === LONG);
-    nemesis.endAllFaults();
-    await story.sleep(5000);
+    await forgetBetweenCrashes(story);
+    await forgetLargeResults(story);
 
     story.note('Two large intents are forgotten while the bank cannot be reached.');
     await forgetBeforeExecution(story, story.nextMemo(), LENGTH);
-    if (!isLongRun(story)) await forgetAndWait(story);
+    if (story.isCase(CASES.staysUp)) await forgetAndWait(story);
   },
 });

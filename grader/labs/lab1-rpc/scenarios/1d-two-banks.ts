@@ -1,5 +1,5 @@
 import type { NodeId } from '#harness';
-import { defineScenario, isLongRun, type BankStory } from '#kit/lab1';
+import { defineScenario, type BankStory } from '#kit/lab1';
 
 async function loseFirstRequest(story: BankStory, bank: NodeId): Promise<void> {
   story.note('Another intent starts, and its first request is lost.');
@@ -9,12 +9,17 @@ async function loseFirstRequest(story: BankStory, bank: NodeId): Promise<void> {
   await story.outcome('c1', 'food');
 }
 
+const CASES = {
+  longOutage: { seeds: [1], every: 2, name: 'one bank is down for over 30 seconds' },
+};
+
 export default defineScenario({
   steps: ['D2'],
   points: 3,
   title: 'a bank that is down delays only its own intents, and no intent is lost or altered.',
   note: '05-exactly-once#intents',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     down: 'a restarted client finished its intents at one bank while the other was down',
   },
@@ -55,7 +60,9 @@ export default defineScenario({
     story.witness('down', await story.until(executed, 8000));
     await Promise.all(reached.map(({ name }) => story.outcome('c1', name)));
     // A long outage catches a client that gives up, or whose backoff has no upper limit.
-    await story.sleep(isLongRun(story) ? dice.between(30_000, 60_000) : dice.between(0, 3000));
+    await story.sleep(
+      story.isCase(CASES.longOutage) ? dice.between(30_000, 60_000) : dice.between(0, 3000),
+    );
     down.end();
     nemesis.endAllFaults();
     await Promise.all(intents.map(({ name }) => story.outcome('c1', name)));

@@ -1,6 +1,5 @@
 import type { MessageId, NodeId, Plain } from '#harness';
 import { alterMessage, createKeyring, defineScenario, JUNK, type BankStory } from '#kit/lab1';
-import { isNthSeed } from '#kit/wide';
 
 const NODES = ['c1', 'c2'];
 const ACCOUNTS = ['alice', 'bob'];
@@ -56,6 +55,26 @@ async function makeWrites(story: BankStory, node: NodeId, times: number): Promis
   }
 }
 
+/** Clients write while an attacker alters their messages, and then while it only adds copies. */
+async function alterAndForge(story: BankStory): Promise<void> {
+  const { nemesis, dice } = story;
+  story.note('An attacker alters some messages, and sends altered copies of others.');
+  const copies = forgeCopies(story);
+  const alter = (message: Plain) => alterMessage(message, dice, []);
+  const instead = nemesis.tamper({ where: () => dice.chance(0.2) }, alter);
+  const users = [...NODES, ...NODES, ...NODES].map((node) => makeWrites(story, node, 4));
+  await story.sleep(1500);
+  story.witness('instead', await story.until(() => instead.count > 0, 8000));
+
+  story.note('From now on, every original message arrives, along with forged copies.');
+  nemesis.endAllFaults();
+  await Promise.all(users);
+  // Stop sending forged copies before `alterLongMessage`. Otherwise, a copy with the original
+  // owner name could be executed first, and the altered request would have no effect.
+  copies.stop();
+}
+
+/** Catches a seal that covers only the beginning of a message. */
 async function alterLongMessage(story: BankStory): Promise<void> {
   story.note('In a very long request, an attacker changes only the last character of the name.');
   const owner = 'alice'.padEnd(20_000, '.');
@@ -76,6 +95,11 @@ async function alterMethod(story: BankStory): Promise<void> {
   await story.call('c1', 'withdraw' as 'deposit', args);
 }
 
+const CASES = {
+  longMessage: { seeds: [2], every: 10, name: 'the end of a very long request is altered' },
+  method: { seeds: [4], every: 10, name: "only a request's method is altered" },
+};
+
 export default defineScenario({
   steps: ['E1'],
   points: 6,
@@ -87,31 +111,18 @@ export default defineScenario({
   // violate these rules. This scenario only tests that forgeries don't affect the ledger or any
   // call's result, and `ignores-forgeries` checks that.
   ignoredRules: ['saves-before-replying', 'correct-result', 'same-result'],
+  cases: CASES,
   witnesses: {
     first: 'an altered copy was delivered before the original',
     instead: 'a message was altered in transit',
   },
   async run(story) {
-    const { nemesis, dice } = story;
     const keys = createKeyring(story.seed, ['bank', ...NODES]);
     story.addBank({ keys: keys('bank') });
     for (const node of NODES) story.addNode(node, { clients: 1, keys: keys(node) });
 
-    story.note('An attacker alters some messages, and sends altered copies of others.');
-    const copies = forgeCopies(story);
-    const alter = (message: Plain) => alterMessage(message, dice, []);
-    const instead = nemesis.tamper({ where: () => dice.chance(0.2) }, alter);
-    const users = [...NODES, ...NODES, ...NODES].map((node) => makeWrites(story, node, 4));
-    await story.sleep(1500);
-    story.witness('instead', await story.until(() => instead.count > 0, 8000));
-
-    story.note('From now on, every original message arrives, along with forged copies.');
-    nemesis.endAllFaults();
-    await Promise.all(users);
-    // Stop sending forged copies before `alterLongMessage`. Otherwise, a copy with the original
-    // owner name could be executed first, and the altered request would have no effect.
-    copies.stop();
-    if (isNthSeed(story, 2)) await alterLongMessage(story);
-    if (isNthSeed(story, 4)) await alterMethod(story);
+    await alterAndForge(story);
+    if (story.isCase(CASES.longMessage)) await alterLongMessage(story);
+    if (story.isCase(CASES.method)) await alterMethod(story);
   },
 });

@@ -1,10 +1,9 @@
 import type { NodeId, Plain } from '#harness';
 import { createKeyring, defineScenario, type BankStory } from '#kit/lab1';
-import { isNthSeed } from '#kit/wide';
 
-/** Some seeds name the banks b1 and b1b1, to fool a seal that concatenates sender and receiver. */
+/** The names b1 and b1b1 fool a seal that concatenates sender and receiver. */
 function nameNodes(story: BankStory) {
-  const second = isNthSeed(story, 2) ? 'b1b1' : 'b2';
+  const second = story.isCase(CASES.similarNames) ? 'b1b1' : 'b2';
   const banks = ['b1', second];
   const other = (bank: NodeId): NodeId => (bank === 'b1' ? second : 'b1');
   return { banks, nodes: [...banks, 'c1', 'c2'], other };
@@ -44,6 +43,10 @@ async function makeRandomCall(story: BankStory, asked: Map<string, CallRecord>):
   else await story.call(node, 'setOwner', { memo, account, owner: node }, { to });
 }
 
+const CASES = {
+  similarNames: { seeds: [2], every: 10, name: 'the banks are called b1 and b1b1' },
+};
+
 export default defineScenario({
   steps: ['E2'],
   points: 6,
@@ -51,6 +54,7 @@ export default defineScenario({
   note: '05-exactly-once#middleman',
   cites: 'Needham & Schroeder 1978',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     returned: 'a request was reflected back to its sender',
     elsewhere: 'a request was redirected to the other bank',

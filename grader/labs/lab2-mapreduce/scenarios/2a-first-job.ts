@@ -1,10 +1,13 @@
 import { defineScenario } from '#kit/lab2';
-import { isNthSeed } from '#kit/wide';
 
 /** The words are unique and already sorted, so step A1 doesn't need to group them. */
 const WORDS = 'ant bee cat dog eel fox gnu hen ibis jay kite lynx mole newt owl pig'.split(' ');
 /** Also unique and sorted, but with empty strings, capitals and spaces. */
 const PAIRS = ['=1', 'Ant=', 'BEE=2', 'Cat Dog=a b', 'eel =3', 'fox, gnu=0', 'hen=', 'iBis=4'];
+
+const CASES = {
+  pairs: { seeds: [4], every: 10, name: 'the input has empty strings, capitals and spaces' },
+};
 
 export default defineScenario({
   steps: ['A1'],
@@ -12,6 +15,7 @@ export default defineScenario({
   title: 'with only one worker, each word appears in the correct output file.',
   note: '09-mapreduce#partitions',
   shape: 'story',
+  cases: CASES,
   witnesses: { done: 'the job finished' },
   options: { forgivesForm: true },
   async run(story) {
@@ -22,7 +26,7 @@ export default defineScenario({
       'file-1': WORDS.slice(first, second).join(' '),
       'file-2': WORDS.slice(second).join(' '),
     };
-    if (isNthSeed(story, 4))
+    if (story.isCase(CASES.pairs))
       story.startJob({ app: 'pairs', inputs: { 'file-0': PAIRS.join('\n') }, reducers: 5 });
     else story.startJob({ inputs, reducers: 3 });
     story.nemesis.endAllFaults();

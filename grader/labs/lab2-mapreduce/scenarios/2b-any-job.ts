@@ -5,7 +5,7 @@ import {
   FILE_STORE,
   type MapReduceStory,
 } from '#kit/lab2';
-import { drawDuration, followRun, isNthSeed, keepLateCopies } from '#kit/wide';
+import { drawDuration, followRun, keepLateCopies } from '#kit/wide';
 
 /** The limits of part B apply up to this many tasks for each worker. */
 const TASKS_PER_WORKER = 12;
@@ -22,6 +22,10 @@ async function repeatCompletedTask(story: MapReduceStory): Promise<void> {
   }
 }
 
+const CASES = {
+  completedTask: { seeds: [9], every: 10, name: "a completed task's request arrives again" },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 0,
@@ -30,11 +34,12 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 9,
   network: { latency: { kind: 'uniform', min: 3, max: 3 } },
+  cases: CASES,
   witnesses: { done: 'the job finished' },
   extraRules: ['few-reruns', 'keeps-workers-busy', 'shares-reduce-tasks', 'parallel-speed'],
   options: { forgivesForm: true },
   async run(story) {
-    if (isNthSeed(story, 9)) return repeatCompletedTask(story);
+    if (story.isCase(CASES.completedTask)) return repeatCompletedTask(story);
     const { dice } = story;
     const workers = story.vary('workers', [3, 1, 2, 12]);
     const tasks = dice.pick([TASKS_PER_WORKER * workers, dice.integer(2, 2 * workers + 1)]);

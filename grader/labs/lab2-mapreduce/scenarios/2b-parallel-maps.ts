@@ -1,7 +1,10 @@
 import { defineScenario } from '#kit/lab2';
-import { isNthSeed } from '#kit/wide';
 
 const FILES = 40;
+
+const CASES = {
+  manyWorkers: { seeds: [2], every: 10, name: 'twelve workers share fourteen long tasks' },
+};
 
 export default defineScenario({
   steps: ['B1'],
@@ -9,6 +12,7 @@ export default defineScenario({
   title: 'several workers finish the map tasks much faster than one worker.',
   note: '07-scaling#amdahls-law',
   shape: 'story',
+  cases: CASES,
   witnesses: { done: 'the job finished' },
   extraRules: ['few-reruns', 'keeps-workers-busy', 'parallel-speed'],
   // 2a-any-text already tests the sort order of edge-case keys.
@@ -29,7 +33,10 @@ export default defineScenario({
     );
     // With a dozen workers, every task is long, so that tasks wait if any worker is left out.
     const wideJob = { lengths: Array.from({ length: 14 }, () => 1000), workers: 12 };
-    story.startJob({ app: 'grep', ...(isNthSeed(story, 2) ? wideJob : { lengths, workers }) });
+    story.startJob({
+      app: 'grep',
+      ...(story.isCase(CASES.manyWorkers) ? wideJob : { lengths, workers }),
+    });
     story.nemesis.endAllFaults();
     story.witness('done', await story.untilDone());
   },

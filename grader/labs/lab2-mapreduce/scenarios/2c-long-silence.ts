@@ -1,5 +1,9 @@
 import { COORDINATOR, defineScenario } from '#kit/lab2';
-import { seedNumber } from '#kit/wide';
+
+const CASES = {
+  minutes: { seeds: [1], every: 3, name: 'the outage lasts for minutes' },
+  workersRestart: { seeds: [4], every: 12, name: 'all workers restart after the outage' },
+};
 
 export default defineScenario({
   steps: ['C2'],
@@ -7,6 +11,7 @@ export default defineScenario({
   title: 'the job continues when an unreachable coordinator comes back.',
   note: '09-mapreduce#execute-again',
   shape: 'story',
+  cases: CASES,
   witnesses: { long: 'the coordinator was unreachable for ten seconds, and map output was lost' },
   options: { forgivesForm: true },
   async run(story) {
@@ -20,10 +25,10 @@ export default defineScenario({
     const silence = nemesis.isolate(COORDINATOR);
     nemesis.crash(victim, { for: dice.integer(5, 90) });
     // Unbounded backoff and retry limits show up only in an outage that lasts minutes.
-    const scale = seedNumber(story) % 3 === 1 ? 15 : 1;
+    const scale = story.isCase(CASES.minutes) ? 15 : 1;
     await story.sleep(scale * dice.integer(10_000, 20_000));
     story.witness('long', hasOutput() && !story.isDone);
-    if (seedNumber(story) % 12 === 4) {
+    if (story.isCase(CASES.workersRestart)) {
       // Restart the workers, to catch a coordinator that relies on what it knew about a
       // long-running worker before the restart.
       const unheard = new Set(story.workers);

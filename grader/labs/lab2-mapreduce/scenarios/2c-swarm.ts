@@ -7,7 +7,11 @@ import {
   finishWithoutRescue,
   loseWorker,
 } from '#kit/lab2';
-import { drawDuration, seedNumber } from '#kit/wide';
+import { drawDuration } from '#kit/wide';
+
+const CASES = {
+  duringWrite: { seeds: [1], every: 2, name: 'a worker crashes while it writes output' },
+};
 
 export default defineScenario({
   steps: ['C3'],
@@ -15,6 +19,7 @@ export default defineScenario({
   title: 'random crashes, pauses and lost messages do not change the output.',
   note: '09-mapreduce#execute-again',
   shape: 'swarm',
+  cases: CASES,
   witnesses: { crashes: 'workers crashed at least twice during the job, and it finished' },
   // 2a-any-text already tests the sort order of edge-case keys.
   ignoredRules: ['sorted-by-key'],
@@ -29,7 +34,7 @@ export default defineScenario({
       latency: { kind: 'exponential', min: 1, mean: dice.between(1, 20) },
     });
     story.startJob(drawJob(story));
-    if (seedNumber(story) % 2 === 1) crashDuringWrite(story);
+    if (story.isCase(CASES.duringWrite)) crashDuringWrite(story);
     const victims = story.workers;
     const busy = drawDuration(dice, 1000, 20_000);
     const harassed = harassJob(story, victims, busy);

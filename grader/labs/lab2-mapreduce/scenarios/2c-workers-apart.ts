@@ -6,6 +6,27 @@ import {
   finishWithoutRescue,
 } from '#kit/lab2';
 
+const CASES = {
+  someLinks: {
+    seeds: [3],
+    every: 3,
+    shuffle: 'all apart',
+    name: 'only some links are cut, in one direction',
+  },
+  crash: {
+    seeds: [4],
+    every: 5,
+    shuffle: 'one worker',
+    name: 'a worker crashes after the map phase',
+  },
+  cutOff: {
+    seeds: [5],
+    every: 5,
+    shuffle: 'one worker',
+    name: 'a worker is cut off from the coordinator',
+  },
+};
+
 export default defineScenario({
   steps: ['C2'],
   points: 0,
@@ -14,6 +35,7 @@ export default defineScenario({
   shape: 'swarm',
   // Seed 11 catches concurrent fetches that undo each other's change of route.
   seeds: 11,
+  cases: CASES,
   witnesses: { cut: 'a message between two workers was lost' },
   options: { forgivesForm: true },
   async run(story) {
@@ -31,16 +53,15 @@ export default defineScenario({
     story.startJob({ ...drawTimedJob(dice, times, reducers), workers });
     story.on('drop', ({ from, to }) => story.witness('cut', ![from, to].includes(COORDINATOR)));
     // Cut either every link between workers, or a random sample of them in one direction.
-    const isTotal = story.vary('all apart', [true, true, false]);
+    const isTotal = !story.isCase(CASES.someLinks);
     for (const from of story.workers) {
       const to = story.workers.filter((id) => id !== from && (isTotal || dice.chance(0.3)));
       if (to.length > 0) nemesis.beginFault({ kind: 'one-way', from: [from], to });
     }
     await story.untilOrDone(() => story.mappedInputs.size === maps);
     const victim = dice.pick(story.workers);
-    const fate = story.vary('one worker', ['stays', 'stays', 'stays', 'crashes', 'is cut off']);
-    if (fate === 'crashes') nemesis.crash(victim);
-    if (fate === 'is cut off') nemesis.cut(victim, COORDINATOR);
+    if (story.isCase(CASES.crash)) nemesis.crash(victim);
+    if (story.isCase(CASES.cutOff)) nemesis.cut(victim, COORDINATOR);
     await finishWithoutRescue(story);
   },
 });

@@ -1,5 +1,8 @@
 import { defineScenario, finishWithoutRescue } from '#kit/lab2';
-import { seedNumber } from '#kit/wide';
+
+const CASES = {
+  recovers: { seeds: [2], every: 2, name: 'the slow worker recovers in the reduce phase' },
+};
 
 export default defineScenario({
   steps: ['D2'],
@@ -7,13 +10,14 @@ export default defineScenario({
   title: "a slow worker's task is run again, and its late result has no effect.",
   note: '09-mapreduce#stragglers',
   shape: 'story',
+  cases: CASES,
   witnesses: { late: 'a slow worker was still working when the job finished' },
   extraRules: ['backs-up-stragglers'],
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;
     const lengths = Array.from({ length: 8 }, () => dice.integer(100, 160));
-    const recovers = seedNumber(story) % 2 === 0;
+    const recovers = story.isCase(CASES.recovers);
     story.startJob({ app: 'invertedIndex', lengths, reducers: recovers ? 8 : 3, workers: 3 });
     const slow = dice.pick(story.workers);
     const enough = dice.integer(0, lengths.length);

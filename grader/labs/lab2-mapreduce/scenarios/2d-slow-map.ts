@@ -1,5 +1,9 @@
 import { defineScenario, finishWithoutRescue } from '#kit/lab2';
-import { isNthSeed, seedNumber } from '#kit/wide';
+
+const CASES = {
+  noStraggler: { seeds: [3], every: 10, name: 'a task is long, but no worker is slow' },
+  longJob: { seeds: [4], name: 'many tasks are waiting for a worker' },
+};
 
 export default defineScenario({
   steps: ['D1'],
@@ -8,17 +12,18 @@ export default defineScenario({
   note: '09-mapreduce#stragglers',
   cites: 'Dean & Ghemawat, MapReduce (2004), §3.6',
   shape: 'story',
+  cases: CASES,
   witnesses: { slow: 'a worker became slow during a map task' },
   extraRules: ['backs-up-stragglers', 'few-reruns'],
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;
-    if (isNthSeed(story, 3)) {
+    if (story.isCase(CASES.noStraggler)) {
       story.note('No worker is slow, but one map task takes three seconds.');
       return story.startJob({ app: 'grep', lengths: [6000, 100], workers: 4 });
     }
     // A longer job misses its limit if backups run ahead of the tasks that are waiting.
-    const isLong = seedNumber(story) === 4;
+    const isLong = story.isCase(CASES.longJob);
     const lengths = isLong
       ? Array<number>(16).fill(2000)
       : Array.from({ length: 12 }, () => dice.integer(200, 300));

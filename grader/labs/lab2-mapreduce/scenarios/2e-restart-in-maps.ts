@@ -1,8 +1,12 @@
 import { COORDINATOR, defineScenario } from '#kit/lab2';
-import { seedNumber } from '#kit/wide';
 
 /** Just over the half second that a coordinator has to record a completed task. */
 const TIME_TO_RECORD = 510;
+
+const CASES = {
+  lull: { seeds: [2], every: 2, name: 'only long tasks are running at the crash' },
+  twice: { seeds: [3, 5, 7], every: 8, name: 'the coordinator restarts twice' },
+};
 
 export default defineScenario({
   steps: ['E1'],
@@ -10,12 +14,13 @@ export default defineScenario({
   title: 'a coordinator that restarts during the map phase resumes the job.',
   note: '09-mapreduce#the-journal',
   shape: 'story',
+  cases: CASES,
   witnesses: { middle: 'the coordinator crashed partway through the map phase' },
   options: { forgivesForm: true },
   async run(story) {
     const { dice, nemesis } = story;
     // In a lull, only long tasks are running, so no later completion triggers an overdue save.
-    const hasLull = seedNumber(story) % 2 === 0;
+    const hasLull = story.isCase(CASES.lull);
     const lengths = Array.from({ length: hasLull ? dice.integer(5, 8) : 24 }, () =>
       dice.integer(200, 500),
     );
@@ -29,7 +34,7 @@ export default defineScenario({
     nemesis.crash(COORDINATOR, { for: down });
     await story.sleep(down + 1);
     // Some seeds stop here, because a second restart could rescue a stuck coordinator.
-    if (hasLull || seedNumber(story) % 8 === 1) return;
+    if (!story.isCase(CASES.twice)) return;
 
     // Restart again, to check that new saves keep what was recorded before the first crash.
     const more = story.mapRuns.length + story.workers.length + 1;

@@ -10,7 +10,6 @@ import {
 import {
   drawDuration,
   followRun,
-  seedNumber,
   strikeAfterEachKind,
   OVER_128,
   restartAgainAndAgain,
@@ -33,15 +32,24 @@ async function runWideJob(story: MapReduceStory): Promise<void> {
   await harassJob(story, story.workers, busy);
 }
 
-/** The last seed restarts the coordinator over 128 times, to catch a hard-coded limit. */
 const SEEDS = 31;
 
+/** Catches a hard-coded limit on the number of restarts. */
 async function restartCoordinatorOften(story: MapReduceStory): Promise<void> {
   story.startJob({ lengths: Array.from({ length: 12 }, () => 600), workers: 2 });
   await story.untilBegun();
   await story.sleep(400);
   await restartAgainAndAgain(story, COORDINATOR, OVER_128);
 }
+
+const CASES = {
+  randomJob: {
+    seeds: [3, 6, 9, 12, 15, 18, 21, 24, 27, 30],
+    every: SEEDS,
+    name: 'the coordinator crashes after its messages and saves, on a lossy network',
+  },
+  manyRestarts: { seeds: [SEEDS], every: SEEDS, name: 'the coordinator restarts 130 times' },
+};
 
 export default defineScenario({
   steps: ['E2'],
@@ -50,6 +58,7 @@ export default defineScenario({
   note: '09-mapreduce#the-journal',
   shape: 'swarm',
   seeds: SEEDS,
+  cases: CASES,
   witnesses: { twice: 'the coordinator crashed twice while the job ran' },
   // 2a-any-text already tests the sort order of edge-case keys.
   ignoredRules: ['sorted-by-key'],
@@ -60,8 +69,8 @@ export default defineScenario({
     story.on('crash', ({ node }) => {
       if (node === COORDINATOR && story.isRunning) story.witness('twice', ++crashes >= 2);
     });
-    if (seedNumber(story) % SEEDS === 0) return restartCoordinatorOften(story);
-    if (seedNumber(story) % 3 === 0) return runWideJob(story);
+    if (story.isCase(CASES.manyRestarts)) return restartCoordinatorOften(story);
+    if (story.isCase(CASES.randomJob)) return runWideJob(story);
     const busy = dice.between(2000, 4000);
     // While a worker writes an output file, both it and the coordinator crash.
     let writes = 0;

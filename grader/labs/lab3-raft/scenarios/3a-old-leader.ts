@@ -1,5 +1,8 @@
 import { parseRequest, isFromLeader, defineScenario } from '#kit/lab3';
-import { seedNumber } from '#kit/wide';
+
+const CASES = {
+  unaware: { seeds: [1], every: 2, name: 'the paused leader sends before it receives' },
+};
 
 export default defineScenario({
   steps: ['A3'],
@@ -8,6 +11,7 @@ export default defineScenario({
   note: '11-raft-elections#step-down',
   cites: 'Raft §5.1',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     wakes: 'a leader that was paused during an election resumed and sent a message',
     returns: 'a leader that was partitioned during an election was reconnected and sent a message',
@@ -24,7 +28,7 @@ export default defineScenario({
       const gone = way === 'pause' ? nemesis.pause(old) : nemesis.isolate(old);
       // Hold back messages to the old leader. Otherwise, if it sends heartbeats from a periodic
       // tick, it would learn the new term before sending a stale one.
-      const isUnaware = way === 'pause' && seedNumber(story) % 2 === 1;
+      const isUnaware = way === 'pause' && story.isCase(CASES.unaware);
       const news = isUnaware ? nemesis.hold({ to: old }) : undefined;
       await story.waitForLeader({ above, among: story.otherServers(old), within: 3000 });
       let stale = false;

@@ -1,10 +1,15 @@
 import { reachAgreement, defineScenario, witnessApplied } from '#kit/lab3';
-import { OVER_128, OVER_1024, isNthSeed, waitWhileProgressing } from '#kit/wide';
+import { OVER_128, OVER_1024, waitWhileProgressing } from '#kit/wide';
 
 /** More entries than fit in one AppendEntries request. */
 const MANY = OVER_128;
 /** Just under the size limit in types.ts, leaving room for quotes. */
 const LARGEST_COMMAND = 3990;
+
+const CASES = {
+  manyCommands: { seeds: [2], every: 10, name: 'the follower misses 1,030 commands' },
+  largeCommands: { seeds: [3], every: 10, name: 'the commands have the maximum size' },
+};
 
 export default defineScenario({
   steps: ['B3'],
@@ -13,6 +18,7 @@ export default defineScenario({
   note: '12-raft-log#apply',
   cites: 'Raft §5.3',
   shape: 'story',
+  cases: CASES,
   witnesses: { caught: 'a follower that had missed 130 entries applied them all' },
   async run(story) {
     const { dice, nemesis } = story;
@@ -20,8 +26,8 @@ export default defineScenario({
     await reachAgreement(story);
     const leader = (await story.waitForLeader()) ?? '';
     const away = dice.pick(story.otherServers(leader));
-    const count = isNthSeed(story, 2) ? OVER_1024 : MANY;
-    const length = isNthSeed(story, 3) ? LARGEST_COMMAND : 0;
+    const count = story.isCase(CASES.manyCommands) ? OVER_1024 : MANY;
+    const length = story.isCase(CASES.largeCommands) ? LARGEST_COMMAND : 0;
     const propose = () => story.propose(leader, story.nextCommand().padEnd(length, '.'));
     story.note(`${away} is cut off, and misses ${count} commands.`);
     const cut = nemesis.isolate(away);

@@ -1,5 +1,4 @@
 import { reachAgreement, lastIndexOnDisk, defineScenario, type RaftStory } from '#kit/lab3';
-import { isNthSeed, seedNumber } from '#kit/wide';
 
 /** The number of entries by which the logs diverge. */
 const MANY = 60;
@@ -7,6 +6,11 @@ const MANY = 60;
 async function proposeBatch(story: RaftStory, at: string, count: number): Promise<void> {
   await Promise.all(Array.from({ length: count }, () => story.propose(at)));
 }
+
+const CASES = {
+  conflict: { seeds: [1], every: 2, name: 'the lagging servers have conflicting entries' },
+  unknownTerm: { seeds: [3], every: 10, name: 'the logs differ from their first command' },
+};
 
 export default defineScenario({
   steps: ['B4'],
@@ -18,6 +22,7 @@ export default defineScenario({
   extraRules: ['few-round-trips', 'retries-immediately'],
   // A binary search takes 7 round trips, while backing up one entry at a time takes 60.
   options: { roundTrips: 12 },
+  cases: CASES,
   witnesses: {
     parted:
       'two servers and the rest of the cluster each had 60 entries that the other side lacked',
@@ -28,11 +33,11 @@ export default defineScenario({
     const { dice, nemesis } = story;
     story.startServers(5);
     // Without this command, later leaders have no entry of the conflicting term to look for.
-    if (!isNthSeed(story, 3)) await reachAgreement(story);
+    if (!story.isCase(CASES.unknownTerm)) await reachAgreement(story);
     const old = await story.waitForLeader();
     if (old === undefined) return;
     const [friend = '', ...others] = dice.shuffled(story.otherServers(old));
-    const own = seedNumber(story) % 2 === 1 ? MANY : 0;
+    const own = story.isCase(CASES.conflict) ? MANY : 0;
     story.note(
       `${old} and ${friend} are cut off, and ${old}, the leader, accepts ${own} commands.`,
     );

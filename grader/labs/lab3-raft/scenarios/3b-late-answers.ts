@@ -1,6 +1,5 @@
 import type { Intervention, NodeId } from '#harness';
 import { matchReplies, defineScenario, witnessApplied, type RaftStory } from '#kit/lab3';
-import { seedNumber } from '#kit/wide';
 
 const ANSWERS = 8;
 const COMMANDS = 25;
@@ -35,6 +34,10 @@ async function delayBriefly(story: RaftStory, leader: NodeId): Promise<void> {
   }
 }
 
+const CASES = {
+  brief: { seeds: [4], every: 4, name: "both followers' replies are briefly delayed" },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 1,
@@ -45,6 +48,7 @@ export default defineScenario({
   extraRules: ['few-bytes'],
   // Allows sending each command twice to both followers, plus heartbeats.
   options: { bytes: 2 * 2 * COMMANDS * (BYTES + 40) + 30_000 },
+  cases: CASES,
   witnesses: {
     late:
       'a leader stayed leader when eight replies about one entry arrived after a reply ' +
@@ -57,7 +61,7 @@ export default defineScenario({
     await story.proposeToLeader();
     await story.until(() => story.isApplied(1), 1000);
     const leader = (await story.waitForLeader()) ?? '';
-    if (seedNumber(story) % 4 === 0) return delayBriefly(story, leader);
+    if (story.isCase(CASES.brief)) return delayBriefly(story, leader);
     const follower = dice.pick(story.otherServers(leader));
     story.note(`The next replies from ${follower} are delayed.`);
     const held = Array.from({ length: ANSWERS }, () => holdSuccess(story, follower));

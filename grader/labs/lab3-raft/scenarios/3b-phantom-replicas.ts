@@ -49,6 +49,39 @@ async function leaveTail(
   return { releaseAcks: () => held.release(), isSaved: acknowledged && isSaved && held.count > 0 };
 }
 
+/** The other three servers elect a leader, whose entries replace those on s1 and s2. */
+async function replaceTail(story: RaftStory, [s1, s2, s3, s4, s5]: Five): Promise<void> {
+  const { nemesis } = story;
+  story.note(
+    'Both servers are partitioned away, and the others put different commands at those ' +
+      'indexes.',
+  );
+  const cut = nemesis.beginFault({
+    kind: 'halves',
+    groups: [
+      [s1, s2],
+      [s3, s4, s5],
+    ],
+  });
+  await story.waitForLeader({ above: story.leaderTerm(), among: [s3, s4, s5] });
+  await reachAgreement(story, 3);
+  cut.end();
+  await reachAgreement(story);
+}
+
+/** A command on two of five disks must not commit, whatever s2 acknowledged in an older term. */
+async function replicateToOne(story: RaftStory, [s1, s2, s3, s4, s5]: Five): Promise<void> {
+  const { dice, nemesis } = story;
+  const lost = nemesis.drop(matchEntries({ from: s1, to: [s2, s4, s5] }));
+  const command = story.nextCommand();
+  await story.propose(s1, command);
+  await story.until(() => hasCommandOnDisk(story, s3, command), 500);
+  await story.sleep(dice.between(50, 150));
+  const where = story.serverIds.filter((id) => hasCommandOnDisk(story, id, command));
+  story.witness('two', where.length === 2 && story.isLeader(s1));
+  lost.lift();
+}
+
 export default defineScenario({
   steps: ['B3'],
   points: 1,
@@ -63,41 +96,19 @@ export default defineScenario({
     two: 'a later command from that leader was on only two of five disks for some time',
   },
   async run(story) {
-    const { dice, nemesis } = story;
-    const five = dice.shuffled(story.startServers(5)) as unknown as Five;
-    const [s1, s2, s3, s4, s5] = five;
+    const five = story.dice.shuffled(story.startServers(5)) as unknown as Five;
+    const [s1, s2, s3] = five;
     await story.makeLeader(s1);
     await reachAgreement(story);
     story.note(`${s1} leads, and only ${s2} has its last entries. The last replies are delayed.`);
     const { releaseAcks, isSaved } = await leaveTail(story, five);
 
-    story.note(
-      'Both servers are partitioned away, and the others put different commands at those ' +
-        'indexes.',
-    );
-    const cut = nemesis.beginFault({
-      kind: 'halves',
-      groups: [
-        [s1, s2],
-        [s3, s4, s5],
-      ],
-    });
-    await story.waitForLeader({ above: story.leaderTerm(), among: [s3, s4, s5] });
-    await reachAgreement(story, 3);
-    cut.end();
-    await reachAgreement(story);
+    await replaceTail(story, five);
 
     await story.makeLeader(s1);
     story.note(`${s1} leads again. Its next command reaches only ${s3}.`);
     releaseAcks();
     story.witness('again', isSaved && story.isLeader(s1));
-    const lost = nemesis.drop(matchEntries({ from: s1, to: [s2, s4, s5] }));
-    const command = story.nextCommand();
-    await story.propose(s1, command);
-    await story.until(() => hasCommandOnDisk(story, s3, command), 500);
-    await story.sleep(dice.between(50, 150));
-    const where = story.serverIds.filter((id) => hasCommandOnDisk(story, id, command));
-    story.witness('two', where.length === 2 && story.isLeader(s1));
-    lost.lift();
+    await replicateToOne(story, five);
   },
 });

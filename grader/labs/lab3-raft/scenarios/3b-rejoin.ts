@@ -5,7 +5,6 @@ import {
   type AcceptedCommand,
   type RaftStory,
 } from '#kit/lab3';
-import { isNthSeed } from '#kit/wide';
 
 /**
  * Isolates or pauses the leader until it is replaced, and then lets it rejoin. Returns the commands
@@ -31,7 +30,7 @@ async function deposeAndRejoin(
   story.note(`${old} is back.`);
   cut?.end();
   paused?.end();
-  if (cut && isNthSeed(story, 2)) {
+  if (cut && story.isCase(CASES.fromReply)) {
     // Block the new leader's AppendEntries for a while, so that the old leader learns the new term
     // from a reply even if it is slow.
     const unheard = nemesis.drop(matchRequests('AppendEntries', { to: old }));
@@ -46,6 +45,10 @@ async function deposeAndRejoin(
   return accepted;
 }
 
+const CASES = {
+  fromReply: { seeds: [2], every: 10, name: 'the old leader learns the new term from a reply' },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 1,
@@ -53,6 +56,7 @@ export default defineScenario({
   note: '13-raft-safety#leader-completeness',
   cites: 'Raft §5.3',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     cut: 'a partitioned leader accepted commands, and a new leader was elected',
     paused: 'a leader was paused while a new one was elected, and then resumed',

@@ -5,7 +5,6 @@ import {
   catchUpSlowly,
   type RaftStory,
 } from '#kit/lab3';
-import { seedNumber } from '#kit/wide';
 
 /** A command must commit even if more keep arriving, less than a round trip apart. */
 async function proposeSteadily(story: RaftStory): Promise<void> {
@@ -18,6 +17,11 @@ async function proposeSteadily(story: RaftStory): Promise<void> {
   }
 }
 
+const CASES = {
+  steady: { seeds: [1], every: 2, name: 'commands arrive less than a round trip apart' },
+  catchUp: { seeds: [2], every: 2, name: 'a follower has to catch up' },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 1,
@@ -26,13 +30,14 @@ export default defineScenario({
   cites: 'Raft §5.6',
   shape: 'story',
   network: SLOW_NETWORK,
+  cases: CASES,
   witnesses: { agreed: 'three servers applied three commands in sequence' },
   async run(story) {
     story.startServers(3);
     story.world.declareCalm();
     await story.waitForLeader();
     story.witness('agreed', await proposeSequentially(story, 3));
-    if (seedNumber(story) % 2 === 0) await catchUpSlowly(story, 2);
-    else await proposeSteadily(story);
+    if (story.isCase(CASES.steady)) await proposeSteadily(story);
+    if (story.isCase(CASES.catchUp)) await catchUpSlowly(story, 2);
   },
 });

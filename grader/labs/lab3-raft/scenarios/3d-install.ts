@@ -6,7 +6,10 @@ import {
   defineScenario,
   catchUpSlowly,
 } from '#kit/lab3';
-import { seedNumber } from '#kit/wide';
+
+const CASES = {
+  slow: { seeds: [2], every: 2, name: 'a follower catches up on a slow network' },
+};
 
 export default defineScenario({
   steps: ['D2'],
@@ -17,6 +20,7 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['log-is-trimmed'],
   options: { logEntries: 38 },
+  cases: CASES,
   witnesses: {
     installed: 'a server received a snapshot and applied the entries after it, three times',
     tail: 'a former leader received a snapshot while its log extended beyond that snapshot',
@@ -54,6 +58,6 @@ export default defineScenario({
       story.witness('tail', caughtUp && away === leader && beyond);
     }
     await agreeAfterCalm(story);
-    if (seedNumber(story) % 2 === 0) await catchUpSlowly(story, 15);
+    if (story.isCase(CASES.slow)) await catchUpSlowly(story, 15);
   },
 });

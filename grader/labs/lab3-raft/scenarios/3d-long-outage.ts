@@ -1,8 +1,12 @@
 import { defineScenario, keepAway, proposeMany, reachAgreement, witnessApplied } from '#kit/lab3';
-import { OVER_1024, isNthSeed } from '#kit/wide';
+import { OVER_1024 } from '#kit/wide';
 
 /** In milliseconds. Matches the value in types.ts. */
 const HEARTBEAT_INTERVAL = 50;
+
+const CASES = {
+  manyFailures: { seeds: [2], every: 10, name: 'the outage lasts for a thousand heartbeats' },
+};
 
 export default defineScenario({
   steps: ['D2'],
@@ -13,6 +17,7 @@ export default defineScenario({
   shape: 'story',
   seeds: 2,
   extraRules: ['sends-heartbeats'],
+  cases: CASES,
   witnesses: { caught: 'a follower that had been down for eight seconds applied all commands' },
   async run(story) {
     const { dice } = story;
@@ -28,7 +33,7 @@ export default defineScenario({
         await story.sleep(200);
       }
       // At one RPC per heartbeat interval, this makes more than a thousand RPCs fail.
-      if (isNthSeed(story, 2)) await story.sleep(OVER_1024 * HEARTBEAT_INTERVAL);
+      if (story.isCase(CASES.manyFailures)) await story.sleep(OVER_1024 * HEARTBEAT_INTERVAL);
     });
     witnessApplied(story, 'caught', 15);
   },

@@ -1,5 +1,8 @@
 import { reachAgreement, matchRequests, defineScenario } from '#kit/lab3';
-import { isNthSeed } from '#kit/wide';
+
+const CASES = {
+  newerSnapshot: { seeds: [2], every: 10, name: 'the server has a newer snapshot of its own' },
+};
 
 export default defineScenario({
   steps: ['D3'],
@@ -8,6 +11,7 @@ export default defineScenario({
   note: '15-raft-snapshots#install',
   cites: 'Raft §7',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     running: 'a duplicate snapshot reached a server that had already applied later entries',
     restarted: 'a duplicate snapshot reached its original receiver after a restart',
@@ -30,7 +34,7 @@ export default defineScenario({
       cut.end();
       world.declareCalm();
       // After nine commands, the server has a newer snapshot of its own.
-      const more = isNthSeed(story, 2) ? 9 : dice.integer(2, 6);
+      const more = story.isCase(CASES.newerSnapshot) ? 9 : dice.integer(2, 6);
       for (let n = more; n > 0; n--) await reachAgreement(story);
 
       const before = world.nodes.get(away)?.lifeCount;

@@ -1,5 +1,8 @@
 import { reachAgreement, lastIndexOnDisk, defineScenario } from '#kit/lab3';
-import { seedNumber } from '#kit/wide';
+
+const CASES = {
+  sameTerm: { seeds: [4], every: 4, name: "the conflicting entries have the snapshot's term" },
+};
 
 export default defineScenario({
   steps: ['D1', 'D2'],
@@ -9,6 +12,7 @@ export default defineScenario({
   cites: 'Raft §5.3, §7',
   shape: 'story',
   extraRules: ['snapshot-when-needed'],
+  cases: CASES,
   witnesses: {
     parted: 'two servers had the same snapshot, followed by entries from different terms',
     replaced: 'one of those servers became leader, and the other accepted its entries',
@@ -23,7 +27,7 @@ export default defineScenario({
     const covered = lastIndexOnDisk(story, 'n1');
     const first = (await story.waitForLeader()) ?? 'n1';
     // If the leader stays, the conflicting entries have the same term as the snapshot.
-    const old = seedNumber(story) % 4 === 0 ? first : dice.pick(story.otherServers(first));
+    const old = story.isCase(CASES.sameTerm) ? first : dice.pick(story.otherServers(first));
     await story.makeLeader(old);
 
     story.note(`${old} is cut off, and accepts commands that reach no other server.`);

@@ -1,5 +1,8 @@
 import { reachAgreement, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
-import { seedNumber } from '#kit/wide';
+
+const CASES = {
+  serverDown: { seeds: [2], every: 2, name: 'one server needs a snapshot from before the restart' },
+};
 
 export default defineScenario({
   steps: ['D3'],
@@ -8,6 +11,7 @@ export default defineScenario({
   note: '15-raft-snapshots#restart',
   cites: 'Raft §7',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     found:
       'a server with a snapshot on disk crashed without having saved one since its last restart',
@@ -25,7 +29,7 @@ export default defineScenario({
     });
     const ids = story.startServers(3);
     // This server stays down until the others restart, so they must send it a snapshot from disk.
-    if (seedNumber(story) % 2 === 0) story.crash(dice.pick(ids));
+    if (story.isCase(CASES.serverDown)) story.crash(dice.pick(ids));
     for (let n = dice.integer(6, 12); n > 0; n--) await reachAgreement(story);
     await story.sleep(100);
     story.note('The running servers take a snapshot. No more snapshots are taken after this.');

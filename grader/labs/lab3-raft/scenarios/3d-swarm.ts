@@ -7,7 +7,6 @@ import {
   walkCluster,
   type RaftStory,
 } from '#kit/lab3';
-import { isNthSeed } from '#kit/wide';
 
 const BUSY = 1500;
 
@@ -28,6 +27,10 @@ async function injectRandomFaults(story: RaftStory): Promise<void> {
   await story.sleep(BUSY);
 }
 
+const CASES = {
+  randomFaults: { seeds: [1], every: 10, name: 'faults are injected at random times' },
+};
+
 export default defineScenario({
   steps: ['D3'],
   points: 1,
@@ -35,6 +38,7 @@ export default defineScenario({
   note: '15-raft-snapshots#install',
   shape: 'swarm',
   seeds: 100,
+  cases: CASES,
   witnesses: {
     restored: 'a service was restored from a snapshot and then applied more entries',
     crash: 'a server crashed',
@@ -48,7 +52,7 @@ export default defineScenario({
     });
     story.on('crash', () => story.witness('crash'));
     // Nine out of ten runs use `walkCluster` instead of random faults.
-    if (isNthSeed(story, 1)) await injectRandomFaults(story);
+    if (story.isCase(CASES.randomFaults)) await injectRandomFaults(story);
     else story.witness('leaders', (await walkCluster(story, { snapshots: true })) >= 3);
   },
 });

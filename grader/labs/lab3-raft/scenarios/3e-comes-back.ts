@@ -5,7 +5,7 @@ import {
   SLOW_NETWORK,
   type RaftStory,
 } from '#kit/lab3';
-import { beginSlowCalm, seedNumber } from '#kit/wide';
+import { beginSlowCalm } from '#kit/wide';
 
 /** Forces an election on a slow network. Only one follower is up to date, so only it can win. */
 async function electSlowly(story: RaftStory): Promise<void> {
@@ -20,6 +20,10 @@ async function electSlowly(story: RaftStory): Promise<void> {
   await story.waitForLeader({ above });
 }
 
+const CASES = {
+  slow: { seeds: [2], every: 2, name: 'a leader is elected on a slow network' },
+};
+
 export default defineScenario({
   steps: ['E1'],
   points: 1,
@@ -28,6 +32,7 @@ export default defineScenario({
   cites: 'Ongaro, dissertation §9.6',
   shape: 'story',
   extraRules: ['pre-vote-first', 'refuses-while-led', 'pre-vote-changes-nothing'],
+  cases: CASES,
   witnesses: {
     away: 'a leader stayed leader after a follower had been partitioned for over a second',
     next: 'a new leader was elected after the first one crashed',
@@ -59,6 +64,6 @@ export default defineScenario({
     await story.waitForLeader({ above: term });
     story.witness('next', story.leaderTerm() > term);
     await agreeAfterCalm(story);
-    if (seedNumber(story) % 2 === 0) await electSlowly(story);
+    if (story.isCase(CASES.slow)) await electSlowly(story);
   },
 });

@@ -7,8 +7,12 @@ import {
   startTraffic,
   SLOW_NETWORK,
 } from '#kit/lab3';
-import { beginSlowCalm, seedNumber } from '#kit/wide';
+import { beginSlowCalm } from '#kit/wide';
 import type { AppendEntriesArgs } from '../../../../labs/lab3-raft/types.ts';
+
+const CASES = {
+  slow: { seeds: [2], every: 4, name: 'the last server joins on a slow network' },
+};
 
 export default defineScenario({
   steps: ['E4'],
@@ -25,6 +29,7 @@ export default defineScenario({
     'members-keep-up',
   ],
   ignoredRules: RULES_OF_FIXED_CLUSTERS,
+  cases: CASES,
   witnesses: {
     waits: 'a change that had not reached two of the new four servers was not committed',
     grown: 'all five servers had applied the last command',
@@ -53,7 +58,7 @@ export default defineScenario({
     story.witness('waits', four !== undefined && !story.isApplied(four.index, [leader]));
     const load = startTraffic(story, { gap: 40 });
     await story.healCluster();
-    if (seedNumber(story) % 4 === 2) {
+    if (story.isCase(CASES.slow)) {
       // Stop proposing, because a leader may delay a change until the new server has caught up.
       load.stop();
       story.note('From now on, a round trip takes almost 100 ms.');

@@ -6,7 +6,7 @@ import {
   SLOW_NETWORK,
   type RaftStory,
 } from '#kit/lab3';
-import { OVER_256, isNthSeed, beginSlowCalm, seedNumber } from '#kit/wide';
+import { OVER_256, beginSlowCalm } from '#kit/wide';
 
 async function readAtOnce(story: RaftStory, count: number): Promise<void> {
   const leader = (await reachAgreement(story))?.leader;
@@ -14,6 +14,11 @@ async function readAtOnce(story: RaftStory, count: number): Promise<void> {
   for (let i = 0; i < count; i++) void readFrom(story, leader);
   await story.sleep(750);
 }
+
+const CASES = {
+  slow: { seeds: [2], every: 2, name: 'two reads run on a slow network' },
+  manyReads: { seeds: [3], every: 10, name: '260 reads begin at once' },
+};
 
 export default defineScenario({
   steps: ['E3'],
@@ -23,6 +28,7 @@ export default defineScenario({
   cites: 'Ongaro, dissertation §6.4',
   shape: 'story',
   extraRules: ['read-is-fresh', 'read-ends', 'read-is-answered'],
+  cases: CASES,
   witnesses: {
     unaware: 'a new leader received a read before it had applied all committed entries',
   },
@@ -53,10 +59,10 @@ export default defineScenario({
     story.note("Another read begins while the followers lack the leader's last entry.");
     if (last && (await story.propose(last.leader))) void readFrom(story, last.leader);
     await story.sleep(1000);
-    if (seedNumber(story) % 2 === 0) {
+    if (story.isCase(CASES.slow)) {
       story.note('From now on, a round trip takes almost 100 ms.');
       beginSlowCalm(story, SLOW_NETWORK);
       await readAtOnce(story, 2);
-    } else if (isNthSeed(story, 3)) await readAtOnce(story, OVER_256);
+    } else if (story.isCase(CASES.manyReads)) await readAtOnce(story, OVER_256);
   },
 });

@@ -1,5 +1,8 @@
 import { defineScenario, reachAgreement, readFrom } from '#kit/lab3';
-import { isNthSeed } from '#kit/wide';
+
+const CASES = {
+  later: { seeds: [4], every: 10, name: 'the old replies arrive 60 ms into the second read' },
+};
 
 export default defineScenario({
   steps: ['E3'],
@@ -10,6 +13,7 @@ export default defineScenario({
   shape: 'story',
   seeds: 4,
   extraRules: ['read-is-fresh', 'read-ends'],
+  cases: CASES,
   witnesses: { late: 'old replies reached a leader after its successor had committed a command' },
   async run(story) {
     const { nemesis } = story;
@@ -36,7 +40,7 @@ export default defineScenario({
     );
     void readFrom(story, old);
     // Long enough for the second read to start, but not for the first to time out.
-    await story.sleep(isNthSeed(story, 4) ? 60 : 5);
+    await story.sleep(story.isCase(CASES.later) ? 60 : 5);
     story.witness('late', isCommitted && replies.count > 0);
     replies.release();
     await story.sleep(750);

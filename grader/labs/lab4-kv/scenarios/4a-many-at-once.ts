@@ -1,19 +1,21 @@
 import { createSplitPuts, defineScenario, varyClusterSize, type KvStory } from '#kit/lab4';
-import { OVER_256, isNthSeed } from '#kit/wide';
+import { OVER_256 } from '#kit/wide';
 
 const REQUESTS = 20;
 
-/**
- * On seed 2, sends hundreds of concurrent puts. On seed 3, sends puts that look identical if a
- * program joins the key and value into one string.
- */
+/** Sends the case's puts, if it has any, all at once. */
 async function sendBurst(story: KvStory, leader: string): Promise<void> {
-  const many = Array.from({ length: isNthSeed(story, 2) ? OVER_256 : 0 }, (_, i) => {
+  const many = Array.from({ length: story.isCase(CASES.manyPuts) ? OVER_256 : 0 }, (_, i) => {
     return { op: 'put', key: `k${i % 65}`, value: story.nextValue() } as const;
   });
-  const puts = isNthSeed(story, 3) ? createSplitPuts() : many;
+  const puts = story.isCase(CASES.similarPuts) ? createSplitPuts() : many;
   await Promise.all(puts.map((put) => story.ask('c1', leader, put, 3000)));
 }
+
+const CASES = {
+  manyPuts: { seeds: [2], every: 10, name: '260 puts are pending at once' },
+  similarPuts: { seeds: [3], every: 10, name: 'different puts look equal when joined' },
+};
 
 export default defineScenario({
   steps: ['A2'],
@@ -21,6 +23,7 @@ export default defineScenario({
   title: 'concurrent requests each get their own result, however many or similar they are.',
   note: '18-replicated-kv#wait-for-the-log',
   shape: 'story',
+  cases: CASES,
   witnesses: { together: 'twenty requests were pending at the same time' },
   async run(story) {
     story.allowSlowReplies();

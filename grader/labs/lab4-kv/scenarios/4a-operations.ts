@@ -6,7 +6,7 @@ import {
   createSplitPuts,
   type KvStory,
 } from '#kit/lab4';
-import { OVER_1024, isNthSeed } from '#kit/wide';
+import { OVER_1024 } from '#kit/wide';
 
 /** Includes names that plain objects inherit, which must work like any other key. */
 const KEYS = ['x', 'constructor', 'hasOwnProperty'] as const;
@@ -20,6 +20,10 @@ async function fillStore(story: KvStory): Promise<void> {
   await story.execute('s1', { op: 'get', key: `m${OVER_1024 - 1}` });
 }
 
+const CASES = {
+  manyKeys: { seeds: [2], every: 10, name: 'the store holds over a thousand keys' },
+};
+
 export default defineScenario({
   steps: ['A1'],
   points: 3,
@@ -27,6 +31,7 @@ export default defineScenario({
   note: '17-consistency#the-operations',
   shape: 'story',
   finalCheck: { skip: 'Step A1 has no servers, and every result is checked as it returns.' },
+  cases: CASES,
   witnesses: { all: 'all operations were answered' },
   async run(story) {
     story.startStore('s1');
@@ -57,6 +62,6 @@ export default defineScenario({
       operations.noteOutcome(operation, { status: 'ok', answer });
     }
     story.witness('all');
-    if (isNthSeed(story, 2)) await fillStore(story);
+    if (story.isCase(CASES.manyKeys)) await fillStore(story);
   },
 });

@@ -1,5 +1,11 @@
 import { defineScenario, pickOperation, standStill, varyClusterSize } from '#kit/lab4';
-import { drawCount, OVER_256, isNthSeed, seedNumber } from '#kit/wide';
+import { drawCount, OVER_256 } from '#kit/wide';
+
+const CASES = {
+  short: { seeds: [1], every: 10, name: 'only three calls precede the duplicate' },
+  firstCall: { seeds: [2], every: 2, name: 'the registration and first call are duplicated' },
+  manyCalls: { seeds: [2], every: 10, name: '260 calls precede the duplicate' },
+};
 
 export default defineScenario({
   steps: ['B3'],
@@ -7,6 +13,7 @@ export default defineScenario({
   title: 'a duplicate request has no effect, even if it arrives many calls later.',
   note: '18-replicated-kv#duplicates-in-the-log',
   shape: 'story',
+  cases: CASES,
   witnesses: { late: 'a duplicate request reached the leader after at least three later calls' },
   async run(story) {
     const { dice } = story;
@@ -14,9 +21,8 @@ export default defineScenario({
     story.startClients(['c1', 'c2']);
     const leader = (await story.waitForLeader()) ?? 'n1';
     // Most bugs don't need a long run, so seed 1 uses a short one that is quick to shrink.
-    const isShort = isNthSeed(story, 1);
-    // Every second seed also duplicates the registration and the first call.
-    const skipsFirst = seedNumber(story) % 2 === 1;
+    const isShort = story.isCase(CASES.short);
+    const skipsFirst = !story.isCase(CASES.firstCall);
     const first = story.nextValue();
     if (skipsFirst) await story.append('c1', {}, first);
     const copy = story.nemesis.holdCopy({ from: 'c1', to: leader });
@@ -25,7 +31,7 @@ export default defineScenario({
     await story.call('c1', operation);
     if (!isShort && dice.chance(0.5)) await story.put('c1');
     copy.lift();
-    const calls = isShort ? 3 : isNthSeed(story, 2) ? OVER_256 : drawCount(dice, 3, 105);
+    const calls = isShort ? 3 : story.isCase(CASES.manyCalls) ? OVER_256 : drawCount(dice, 3, 105);
     for (let i = 0; i < calls; i++)
       await (!isShort && i % 10 === 1 ? story.put('c1') : story.append('c1'));
     if (!isShort && dice.chance(0.5)) {

@@ -1,5 +1,10 @@
 import { defineScenario, matchClientRequests, restartRunning, type KvStory } from '#kit/lab4';
-import { drawDuration, isNthSeed } from '#kit/wide';
+import { drawDuration } from '#kit/wide';
+
+const CASES = {
+  longOutage: { seeds: [2], every: 10, name: 'the servers are down for 340 seconds' },
+  noLeader: { seeds: [3], every: 10, name: 'all servers are up, but none is the leader' },
+};
 
 export default defineScenario({
   steps: ['B1'],
@@ -8,6 +13,7 @@ export default defineScenario({
   note: '18-replicated-kv#ask-again',
   shape: 'story',
   extraRules: ['ends-by-deadline'],
+  cases: CASES,
   witnesses: {
     unknown: 'a call returned unknown',
     executed: 'a write that had returned unknown took effect later',
@@ -35,7 +41,7 @@ export default defineScenario({
     await story.append('c4');
     // No server saw c3's first call, so its sequence numbers have a gap.
     await story.put('c3');
-    if (isNthSeed(story, 3)) await callWithoutLeader(story);
+    if (story.isCase(CASES.noLeader)) await callWithoutLeader(story);
     await callDuringOutage(story);
   },
 });
@@ -52,7 +58,7 @@ async function callWithoutLeader(story: KvStory): Promise<void> {
 /** A clerk must keep retrying, with a bounded backoff, however long the servers are down. */
 async function callDuringOutage(story: KvStory): Promise<void> {
   // The 340 s outage forces over 1,000 attempts from a clerk that retries every 300 ms.
-  const outage = isNthSeed(story, 2) ? 340_000 : drawDuration(story.dice, 4000, 150_000);
+  const outage = story.isCase(CASES.longOutage) ? 340_000 : drawDuration(story.dice, 4000, 150_000);
   story.crash(...story.serverIds);
   const calls = [story.get('c1', { within: outage + 10_000 }), story.get('c2')];
   await story.sleep(outage);

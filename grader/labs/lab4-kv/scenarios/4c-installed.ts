@@ -1,6 +1,9 @@
 import { lastIndexOnDisk, matchReplies } from '#kit/lab3';
 import { defineScenario, ensureSnapshot, handOver, pickOperation } from '#kit/lab4';
-import { seedNumber } from '#kit/wide';
+
+const CASES = {
+  copied: { seeds: [2], every: 2, name: 'the snapshot includes the pending write' },
+};
 
 export default defineScenario({
   steps: ['C2'],
@@ -8,6 +11,7 @@ export default defineScenario({
   title: 'a server that installed a snapshot answers duplicates like the other servers.',
   note: '18-replicated-kv#the-state-is-more-than-the-data',
   shape: 'story',
+  cases: CASES,
   witnesses: {
     installed: 'a deposed leader received a snapshot while it had a pending request',
     led: 'the deposed leader was reelected and received a late duplicate',
@@ -23,8 +27,8 @@ export default defineScenario({
     const before = lastIndexOnDisk(story, 'n1');
     const lostReplies = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
     const waiting = story.askAppend('c3', 'n1', 8000);
-    // On even seeds, the snapshot includes this write and arrives before n1 times out the request.
-    const isCopied = seedNumber(story) % 2 === 0;
+    // A snapshot that includes this write must arrive before n1 times out the request.
+    const isCopied = story.isCase(CASES.copied);
     const slow = isCopied && nemesis.beginFault({ kind: 'skew', node: 'n1', rate: 0.1 });
     if (isCopied)
       await story.waitForProgress(() =>

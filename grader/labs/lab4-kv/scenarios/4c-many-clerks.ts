@@ -5,7 +5,7 @@ import {
   varyClusterSize,
   type KvStory,
 } from '#kit/lab4';
-import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
+import { OVER_256, repeatInBatches } from '#kit/wide';
 
 const CLERKS = 46;
 const KEPT_SESSIONS = 20;
@@ -62,6 +62,14 @@ async function registerLate(story: KvStory): Promise<void> {
   lost.lift();
 }
 
+const CASES = {
+  manyClerks: { seeds: [2], every: 10, name: '260 more clerks register' },
+  onlyReads: { seeds: [3], every: 10, name: 'the clerks only read' },
+  lostRegistrations: { seeds: [4], every: 10, name: 'replies to registrations are lost' },
+  lateRegistration: { seeds: [5], every: 10, name: 'a registration uses much of the deadline' },
+  oldestSession: { seeds: [7], every: 10, name: 'the oldest surviving session keeps calling' },
+};
+
 export default defineScenario({
   steps: ['C3'],
   points: 2,
@@ -70,6 +78,7 @@ export default defineScenario({
   cites: 'Ongaro, dissertation, §6.3',
   shape: 'story',
   extraRules: ['forgets-old-sessions', 'snapshot-is-small', 'log-stays-short', 'ends-by-deadline'],
+  cases: CASES,
   witnesses: { all: 'every clerk made two calls' },
   async run(story) {
     await useSessionsAlone(story, { opens: CLERKS });
@@ -77,14 +86,15 @@ export default defineScenario({
     story.startClients(['c1'], CLERKS);
     await story.waitForLeader();
     const call = (clerk: number) =>
-      isNthSeed(story, 3) ? story.get('c1', { clerk }) : story.put('c1', { clerk });
+      story.isCase(CASES.onlyReads) ? story.get('c1', { clerk }) : story.put('c1', { clerk });
     const clerks = Array.from({ length: CLERKS }, (_, clerk) => clerk);
-    for (const clerk of isNthSeed(story, 7) ? interleaveOldest(clerks) : clerks) await call(clerk);
+    for (const clerk of story.isCase(CASES.oldestSession) ? interleaveOldest(clerks) : clerks)
+      await call(clerk);
     // Go in reverse, so that the surviving sessions are used before new registrations evict them.
     for (const clerk of clerks.toReversed()) await call(clerk);
     story.witness('all');
-    if (isNthSeed(story, 2)) await registerHundreds(story);
-    if (isNthSeed(story, 4)) await registerInVain(story);
-    if (isNthSeed(story, 5)) await registerLate(story);
+    if (story.isCase(CASES.manyClerks)) await registerHundreds(story);
+    if (story.isCase(CASES.lostRegistrations)) await registerInVain(story);
+    if (story.isCase(CASES.lateRegistration)) await registerLate(story);
   },
 });

@@ -9,22 +9,25 @@ import {
   watchCopies,
   type KvStory,
 } from '#kit/lab4';
-import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
+import { OVER_256, repeatInBatches } from '#kit/wide';
 
-/**
- * On seed 2, writes more data than fits in a datagram. On seed 3, writes keys that a program could
- * mistake for each other.
- */
+/** Writes the case's data, if it has any. */
 async function writeUnusualData(story: KvStory, leader: string): Promise<void> {
-  if (isNthSeed(story, 2)) {
+  if (story.isCase(CASES.muchData)) {
     for (const append of createLongestValue(story, 'long')) await story.call('c1', append);
     await repeatInBatches(OVER_256, 4, (i) => {
       const value = story.nextValue().padStart(256, '.');
       return story.ask('c2', leader, { op: 'put', key: `m${i}`, value });
     });
   }
-  if (isNthSeed(story, 3)) for (const put of createSplitPuts()) await story.call('c1', put);
+  if (story.isCase(CASES.similarKeys))
+    for (const put of createSplitPuts()) await story.call('c1', put);
 }
+
+const CASES = {
+  muchData: { seeds: [2], every: 10, name: 'the data does not fit in one datagram' },
+  similarKeys: { seeds: [3], every: 10, name: 'different puts look equal when joined' },
+};
 
 export default defineScenario({
   steps: ['C1'],
@@ -32,6 +35,7 @@ export default defineScenario({
   title: 'after all servers crash, the store still has every acknowledged write.',
   note: '18-replicated-kv#a-short-log',
   shape: 'story',
+  cases: CASES,
   witnesses: { restored: 'a server restarted from a snapshot' },
   async run(story) {
     story.allowSlowReplies();

@@ -1,6 +1,5 @@
 import { matchReplies, snapshotIndexOnDisk } from '#kit/lab3';
 import { defineScenario, watchCopies, writeUntilSnapshot, type KvStory } from '#kit/lab4';
-import { isNthSeed } from '#kit/wide';
 
 const MAX_LOG = 60;
 
@@ -25,6 +24,23 @@ async function fillLog(story: KvStory, call: () => Promise<unknown>): Promise<vo
   }
 }
 
+const CASES = {
+  gets: { seeds: [2], every: 4, shuffle: 'no change', name: 'gets fill the log' },
+  failedCas: {
+    seeds: [3],
+    every: 4,
+    shuffle: 'no change',
+    name: 'failed cas operations fill the log',
+  },
+  restart: {
+    seeds: [4],
+    every: 4,
+    shuffle: 'restart',
+    name: 'a server restarts, and writes continue',
+  },
+  leaderAway: { seeds: [5], every: 10, name: 'the partitioned server is the leader' },
+};
+
 export default defineScenario({
   steps: ['C1'],
   points: 3,
@@ -33,6 +49,7 @@ export default defineScenario({
   cites: 'Raft, §7',
   shape: 'story',
   extraRules: ['log-stays-short'],
+  cases: CASES,
   witnesses: { installed: 'a server received a snapshot from the leader' },
   async run(story) {
     const { nemesis } = story;
@@ -41,7 +58,7 @@ export default defineScenario({
     watchCopies(story);
     const leader = await story.waitForLeader();
     if (leader === undefined) return;
-    const isLeaderAway = isNthSeed(story, 5);
+    const isLeaderAway = story.isCase(CASES.leaderAway);
     const [away = ''] = isLeaderAway ? [leader] : story.otherServers(leader);
     for (let i = 0; i < 7; i++) await story.put('c1', { key: `k${i}` });
     const cut = isLeaderAway
@@ -67,15 +84,11 @@ export default defineScenario({
     if (waiting) await waiting;
     await write('c1', 'other');
     // Operations that change nothing are log entries too.
-    const repeat = story.vary('no change', [
-      undefined,
-      () => story.get('c1', { key: 'k0' }),
-      () => story.cas('c1', 'other', 'never', { key: 'k0' }),
-      undefined,
-    ]);
-    if (repeat) await fillLog(story, repeat);
+    if (story.isCase(CASES.gets)) await fillLog(story, () => story.get('c1', { key: 'k0' }));
+    if (story.isCase(CASES.failedCas))
+      await fillLog(story, () => story.cas('c1', 'other', 'never', { key: 'k0' }));
     // Compaction must also continue after a restart.
-    if (!story.vary('restart', [false, false, false, true])) return;
+    if (!story.isCase(CASES.restart)) return;
     story.crash(away);
     story.restart(away);
     await writeUntilSnapshot(story, story.serverIds, () => story.put('c1', { key: 'other0' }));

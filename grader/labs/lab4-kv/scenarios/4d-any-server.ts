@@ -1,6 +1,12 @@
 import { matchRequests } from '#kit/lab3';
 import { defineScenario, type KvStory } from '#kit/lab4';
-import { OVER_256, isNthSeed, repeatInBatches } from '#kit/wide';
+import { OVER_256, repeatInBatches } from '#kit/wide';
+
+const CASES = {
+  manyReads: { seeds: [2], every: 10, name: 'a follower receives 260 reads at once' },
+  followerDown: { seeds: [3], every: 10, name: 'a different follower is down' },
+  minority: { seeds: [4], every: 10, name: 'a follower can reach only a deposed leader' },
+};
 
 export default defineScenario({
   steps: ['D2'],
@@ -9,6 +15,7 @@ export default defineScenario({
   note: '18-replicated-kv#any-server',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',
+  cases: CASES,
   witnesses: { behind: 'a follower received a read before it had applied a confirmed write' },
   async run(story) {
     const { dice, nemesis } = story;
@@ -38,10 +45,10 @@ export default defineScenario({
     await story.healCluster();
     await story.sleep(300);
     for (const server of servers) await story.askGet('c1', server);
-    if (isNthSeed(story, 2))
+    if (story.isCase(CASES.manyReads))
       await repeatInBatches(OVER_256, OVER_256, () => story.askGet('c1', 'n2', 3000));
-    if (isNthSeed(story, 3)) await readWithFollowerDown(story);
-    if (isNthSeed(story, 4)) return readInMinority(story);
+    if (story.isCase(CASES.followerDown)) await readWithFollowerDown(story);
+    if (story.isCase(CASES.minority)) return readInMinority(story);
     // With the leader down, no read index is available. The server must still reply.
     story.crash(story.leader() ?? 'n1');
     await story.askGet('c1', story.serversUp()[0] ?? 'n2', 4000);

@@ -1,11 +1,16 @@
 import { crashMinority, defineScenario, restartRunning, varyLatency } from '#kit/lab4';
 
+const CASES = {
+  ordinary: { seeds: [3], every: 3, shuffle: 'first read', name: 'the first read is linearizable' },
+};
+
 export default defineScenario({
   steps: ['D3'],
   points: 0,
   title: 'a read is answered even if it is the first request after all servers restart.',
   note: '18-replicated-kv#session-reads',
   shape: 'story',
+  cases: CASES,
   witnesses: { answered: 'a read was answered after the restart' },
   async run(story) {
     story.startReadIndexServers(story.vary('cluster size', [3, 5, 2, 4, 5]));
@@ -17,11 +22,7 @@ export default defineScenario({
     await story.put('c1');
     if (story.dice.chance(0.5)) crashMinority(story);
     await restartRunning(story);
-    const options = story.vary('first read', [
-      { read: 'session' },
-      { read: 'session' },
-      {},
-    ] as const);
+    const options = story.isCase(CASES.ordinary) ? {} : ({ read: 'session' } as const);
     story.witness('answered', (await story.get('c1', options)).status === 'ok');
   },
 });

@@ -1,7 +1,11 @@
 import type { NodeId } from '#harness';
 import { matchRequests, snapshotIndexOnDisk } from '#kit/lab3';
 import { defineScenario, writeUntilSnapshot, type KvStory } from '#kit/lab4';
-import { drawDuration, isNthSeed } from '#kit/wide';
+import { drawDuration } from '#kit/wide';
+
+const CASES = {
+  manyReads: { seeds: [2], every: 10, name: 'the follower first answers twenty reads' },
+};
 
 export default defineScenario({
   steps: ['D2'],
@@ -11,6 +15,7 @@ export default defineScenario({
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',
   extraRules: ['reads-write-nothing'],
+  cases: CASES,
   witnesses: { behind: 'a follower received a read while no entries reached it' },
   async run(story) {
     const { dice } = story;
@@ -19,7 +24,7 @@ export default defineScenario({
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;
     await story.askPut('c1', 'n1');
-    if (isNthSeed(story, 2)) for (let i = 0; i < 20; i++) await story.askGet('c2', 'n3');
+    if (story.isCase(CASES.manyReads)) for (let i = 0; i < 20; i++) await story.askGet('c2', 'n3');
     await readWhileCatchingUp(story);
     await readWhileBehind(story, drawDuration(dice, 300, 20_000), () =>
       story.ask('c1', 'n1', { op: 'put', key: 'x', value: dice.pick(['', null, 'new']) }),

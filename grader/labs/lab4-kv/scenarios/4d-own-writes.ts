@@ -1,9 +1,15 @@
 import type { NodeId } from '#harness';
 import { defineScenario, matchClientRequests, type KvStory, type StoryCall } from '#kit/lab4';
-import { isNthSeed } from '#kit/wide';
 
 /** Long enough to ask each server, even for a clerk that waits 2 seconds for each reply. */
 const SESSION_READ: StoryCall = { read: 'session', within: 5000 };
+
+const CASES = {
+  manyReads: { seeds: [2], every: 10, name: 'the clerk makes twenty session reads' },
+  fromLeader: { seeds: [3], every: 10, name: 'the newer value comes from a session read' },
+  isolatedLeader: { seeds: [4], every: 10, name: 'an isolated leader gets a session read' },
+  newClerk: { seeds: [5], every: 10, name: 'a clerk that has seen no result reads' },
+};
 
 export default defineScenario({
   steps: ['D3'],
@@ -13,6 +19,7 @@ export default defineScenario({
   cites: 'Terry and others, Session Guarantees for Weakly Consistent Replicated Data (1994)',
   shape: 'story',
   extraRules: ['answers-session-reads', 'ends-by-deadline', 'reads-write-nothing'],
+  cases: CASES,
   witnesses: {
     minority: 'a session read was answered by a server without a majority',
     behind: 'a clerk could reach only a server that lacked what the clerk had read or written',
@@ -28,10 +35,11 @@ export default defineScenario({
       await story.until(() => story.isApplied(story.lastApplied('n1')), 1000);
     };
 
-    const hasNewClerk = isNthSeed(story, 5);
+    const hasNewClerk = story.isCase(CASES.newClerk);
     if (hasNewClerk) await startWithoutResult(story, 'c3');
     await story.put('c1');
-    if (isNthSeed(story, 2)) for (let i = 0; i < 20; i++) await story.get('c1', SESSION_READ);
+    if (story.isCase(CASES.manyReads))
+      for (let i = 0; i < 20; i++) await story.get('c1', SESSION_READ);
     await catchUp();
     const away = nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
     await story.put('c2');
@@ -40,7 +48,7 @@ export default defineScenario({
     // An ordinary read needs a majority, so n3 can't answer it.
     await readAt(story, 'n3', { within: 500 });
     // c1 reads a value that n3 doesn't have.
-    await (isNthSeed(story, 3) ? readAt(story, 'n1') : story.get('c1'));
+    await (story.isCase(CASES.fromLeader) ? readAt(story, 'n1') : story.get('c1'));
     story.witness('behind', story.lastApplied('n3') < story.lastApplied('n1'));
     await readAt(story, 'n3');
     away.end();
@@ -49,7 +57,7 @@ export default defineScenario({
     nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
     await story.put('c1');
     await readAt(story, 'n3');
-    if (!isNthSeed(story, 4)) return;
+    if (!story.isCase(CASES.isolatedLeader)) return;
     // A leader needs no majority for a session read either.
     const leader = story.leader() ?? 'n1';
     nemesis.beginFault({ kind: 'halves', groups: [[leader], story.otherServers(leader)] });

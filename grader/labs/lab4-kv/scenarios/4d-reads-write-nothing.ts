@@ -1,6 +1,11 @@
 import { defineScenario, varyClusterSize } from '#kit/lab4';
 import { repeatInBatches } from '#kit/wide';
 
+const CASES = {
+  clerk: { seeds: [2], every: 3, shuffle: 'reads', name: 'a clerk makes the reads' },
+  concurrent: { seeds: [3], every: 3, shuffle: 'reads', name: 'five reads are pending at a time' },
+};
+
 export default defineScenario({
   steps: ['D1'],
   points: 3,
@@ -9,6 +14,7 @@ export default defineScenario({
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',
   extraRules: ['reads-write-nothing'],
+  cases: CASES,
   witnesses: { answered: 'the leader answered fifty reads' },
   async run(story) {
     story.allowSlowReplies();
@@ -18,12 +24,8 @@ export default defineScenario({
     const leader = await story.waitForLeader();
     if (leader === undefined) return;
     await story.askPut('c1', leader);
-    const ask = () => story.askGet('c2', leader);
-    const { read, together } = story.vary('reads', [
-      { read: ask, together: 1 },
-      { read: () => story.get('c2'), together: 1 },
-      { read: ask, together: 5 },
-    ]);
+    const read = () => (story.isCase(CASES.clerk) ? story.get('c2') : story.askGet('c2', leader));
+    const together = story.isCase(CASES.concurrent) ? 5 : 1;
     let answered = 0;
     await repeatInBatches(50, together, async () => {
       if ((await read())?.status === 'ok') answered++;

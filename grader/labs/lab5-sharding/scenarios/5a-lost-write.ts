@@ -1,5 +1,8 @@
 import { defineScenario, matchWrites } from '#kit/lab5';
-import { seedNumber } from '#kit/wide';
+
+const CASES = {
+  replies: { seeds: [2], every: 2, name: 'the writes take effect, but their replies are lost' },
+};
 
 export default defineScenario({
   steps: ['A3'],
@@ -7,11 +10,12 @@ export default defineScenario({
   title: 'a controller confirms only changes that are in the directory.',
   note: '19-sharding#written-once',
   shape: 'story',
+  cases: CASES,
   witnesses: { lost: "one controller's writes, or their replies, were lost for 11 seconds" },
   async run(story) {
     story.startCluster({ groups: 3, controllers: 2, areStandIns: true });
     await story.join(['g1'], 'k1');
-    const what = seedNumber(story) % 2 === 1 ? 'asked' : 'answered';
+    const what = story.isCase(CASES.replies) ? 'answered' : 'asked';
     const lost = story.nemesis.drop(matchWrites('k1', what));
     const change = story.join(['g2'], 'k1');
     await story.waitForProgress(() => lost.count > 0);

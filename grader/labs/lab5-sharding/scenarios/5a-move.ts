@@ -1,5 +1,5 @@
 import { defineScenario, drawAnyChange, FIRST_CONFIG, type ShardStory } from '#kit/lab5';
-import { drawCount, OVER_256, OVER_1024, isNthSeed } from '#kit/wide';
+import { drawCount, OVER_256, OVER_1024 } from '#kit/wide';
 import type { Config } from '../../../../labs/lab5-sharding/types.ts';
 
 /**
@@ -15,6 +15,10 @@ async function planLargeMap(story: ShardStory, config: Config): Promise<void> {
   await story.plan(large, { leave: [...GROUPS, ...groups.slice(0, -3)] });
 }
 
+const CASES = {
+  manyGroups: { seeds: [2], every: 10, name: '260 groups join, and most of them leave' },
+};
+
 export default defineScenario({
   steps: ['A2'],
   points: 2,
@@ -23,6 +27,7 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['few-moves'],
   finalCheck: { skip: 'it only calls pure functions' },
+  cases: CASES,
   witnesses: { uneven: 'a move left the map unbalanced' },
   async run(story) {
     const { dice } = story;
@@ -37,6 +42,6 @@ export default defineScenario({
     const servers = Object.fromEntries(GROUPS.map((group) => [group, [`${group}a`, `${group}b`]]));
     config = { ...config, num: drawCount(dice, 6, 120) };
     for (let i = 0; i < 40; i++) config = await story.plan(config, drawAnyChange(dice, servers));
-    if (isNthSeed(story, 2)) await planLargeMap(story, config);
+    if (story.isCase(CASES.manyGroups)) await planLargeMap(story, config);
   },
 });

@@ -1,7 +1,7 @@
 import type { Millis } from '#harness';
 import { CROWD } from '#kit/lab4';
 import { defineScenario, type ShardStory } from '#kit/lab5';
-import { drawDuration, OVER_256, isNthSeed } from '#kit/wide';
+import { drawDuration, OVER_256 } from '#kit/wide';
 
 async function missHundreds(story: ShardStory): Promise<void> {
   for (let i = 0; i < OVER_256; i++) await story.move(0, i % 2 === 0 ? 'g3' : 'g4', 'k2');
@@ -14,12 +14,18 @@ async function missHundreds(story: ShardStory): Promise<void> {
   await story.until(() => 'g1' in story.map.newest.groups, story.now());
 }
 
+const CASES = {
+  manyChanges: { seeds: [2], every: 10, name: 'a controller misses 260 configurations' },
+  longOutage: { seeds: [3], every: 10, name: 'a controller is cut off for 65 seconds' },
+};
+
 export default defineScenario({
   steps: ['A3'],
   points: 2,
   title: 'a controller that has missed configurations continues from the newest one.',
   note: '19-sharding#written-once',
   shape: 'story',
+  cases: CASES,
   witnesses: { missed: 'a different controller wrote three configurations' },
   async run(story) {
     story.startCluster({ groups: 4, controllers: 2, areStandIns: true });
@@ -32,11 +38,11 @@ export default defineScenario({
     await story.join(['g2'], 'k1');
     await story.leave(['g2'], 'k2');
     // Have k1 add g2 again, but this time make its first read of the map return `unknown`.
-    if (isNthSeed(story, 3)) await joinWhileCutOff(story, 65_000);
+    if (story.isCase(CASES.longOutage)) await joinWhileCutOff(story, 65_000);
     else if (story.dice.chance(0.75))
       await joinWhileCutOff(story, drawDuration(story.dice, 10_500, 22_000));
     else await joinAfterEviction(story);
-    if (isNthSeed(story, 2)) await missHundreds(story);
+    if (story.isCase(CASES.manyChanges)) await missHundreds(story);
   },
 });
 

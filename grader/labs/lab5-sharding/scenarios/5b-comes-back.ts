@@ -1,6 +1,6 @@
 import { createSplitPuts } from '#kit/lab4';
 import { defineScenario, varyGroupSize, type ShardStory } from '#kit/lab5';
-import { OVER_128, isNthSeed } from '#kit/wide';
+import { OVER_128 } from '#kit/wide';
 
 type Operation = Parameters<ShardStory['call']>[1];
 
@@ -25,12 +25,19 @@ async function moveWithData(story: ShardStory, puts: readonly Operation[]): Prom
 const createManyPuts = (): Operation[] =>
   Array.from({ length: OVER_128 }, (_, i) => ({ op: 'put', key: `a${i}`, value: `${i}` }));
 
+const CASES = {
+  manyMoves: { seeds: [2], every: 10, name: 'the shard moves over a hundred times' },
+  manyKeys: { seeds: [3], every: 10, name: 'the shard moves with 130 more keys' },
+  similarKeys: { seeds: [4], every: 10, name: 'different puts look equal when joined' },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 3,
   title: 'a shard keeps all its data as it moves, even when it returns to an earlier group.',
   note: '19-sharding#delete',
   shape: 'story',
+  cases: CASES,
   witnesses: { back: 'a shard came back to its first owner' },
   async run(story) {
     story.startCluster({ groups: 2, servers: varyGroupSize(story) });
@@ -45,8 +52,8 @@ export default defineScenario({
     await story.move(0, 'g1');
     story.witness('back', story.map.newest.shards[0] === 'g1');
     for (const key of ['a', 'i', 'q', 'y']) await story.append('c1', { key });
-    if (isNthSeed(story, 2)) await moveAgainAndAgain(story);
-    if (isNthSeed(story, 3)) await moveWithData(story, createManyPuts());
-    if (isNthSeed(story, 4)) await moveWithData(story, createSplitPuts());
+    if (story.isCase(CASES.manyMoves)) await moveAgainAndAgain(story);
+    if (story.isCase(CASES.manyKeys)) await moveWithData(story, createManyPuts());
+    if (story.isCase(CASES.similarKeys)) await moveWithData(story, createSplitPuts());
   },
 });

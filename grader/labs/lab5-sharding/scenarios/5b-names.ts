@@ -1,5 +1,4 @@
 import { crowdShard, defineScenario, withTemporaryClient, type ShardStory } from '#kit/lab5';
-import { isNthSeed } from '#kit/wide';
 
 /**
  * Uses a session again after 19 newer ones were opened. The clerks register one at a time, so that
@@ -23,6 +22,12 @@ async function registerWithThree(story: ShardStory): Promise<void> {
   await story.append('c1');
 }
 
+const CASES = {
+  eviction: { seeds: [2], every: 10, name: 'new clerks evict the oldest sessions' },
+  oldestSession: { seeds: [4], every: 10, name: 'a session is used after 19 newer ones' },
+  threeServers: { seeds: [6], every: 10, name: 'a clerk registers with a group of three' },
+};
+
 export default defineScenario({
   steps: ['B4'],
   points: 3,
@@ -30,9 +35,10 @@ export default defineScenario({
     'replicas agree on client IDs that stay unique as shards move, and only old sessions expire.',
   note: '19-sharding#sessions-move-along',
   shape: 'story',
+  cases: CASES,
   witnesses: { same: 'clerks registered with the same shard before and after it moved' },
   async run(story) {
-    if (isNthSeed(story, 6)) return registerWithThree(story);
+    if (story.isCase(CASES.threeServers)) return registerWithThree(story);
     const { dice } = story;
     story.startCluster({ groups: 2 });
     story.startClients(['c1', 'c2'], 8);
@@ -50,7 +56,7 @@ export default defineScenario({
     await useClerks('c1');
     // Make the shard evict its oldest sessions. Their clerks will have to register again during the
     // final check.
-    if (isNthSeed(story, 2)) await crowdShard(story, 'a');
-    if (isNthSeed(story, 4)) await useOldestSession(story);
+    if (story.isCase(CASES.eviction)) await crowdShard(story, 'a');
+    if (story.isCase(CASES.oldestSession)) await useOldestSession(story);
   },
 });

@@ -1,6 +1,11 @@
 import { reliableLink } from '#harness';
 import { crowdShard, defineScenario, type ShardStory } from '#kit/lab5';
 
+const CASES = {
+  newMap: { seeds: [2], every: 3, name: 'the clerk has read the new map' },
+  expired: { seeds: [3], every: 3, name: "the directory has ended the clerk's session" },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 0,
@@ -9,10 +14,10 @@ export default defineScenario({
   shape: 'story',
   seeds: 3,
   extraRules: ['serves-meanwhile', 'asks-seldom', 'ends-by-deadline'],
+  cases: CASES,
   witnesses: { stuck: 'a migration was stuck while a clerk had trouble with the directory' },
   async run(story) {
-    if (story.vary('directory', ['down', 'down', 'expired']) === 'expired')
-      return callWithExpiredSession(story);
+    if (story.isCase(CASES.expired)) return callWithExpiredSession(story);
     story.startCluster({ groups: 2 });
     story.startClients(['c1']);
     // No shard has an owner yet.
@@ -27,7 +32,7 @@ export default defineScenario({
     await story.waitForProgress(() => story.map.newest.num > num);
     await story.sleep(500);
     // A clerk that has the new map gets timeouts from g2, and any other gets wrong-group from g1.
-    if (story.vary('new map', [false, true])) await story.get('c1', { within: 500 });
+    if (story.isCase(CASES.newMap)) await story.get('c1', { within: 500 });
     story.crash('s1');
     story.witness('stuck', (await story.get('c1', { within: 500 })).status !== 'ok');
     await story.get('c1', { key: 'b', within: 1000 });

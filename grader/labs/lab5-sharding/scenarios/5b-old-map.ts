@@ -1,5 +1,10 @@
 import { defineScenario, type ShardStory } from '#kit/lab5';
-import { isNthSeed } from '#kit/wide';
+
+const CASES = {
+  silentOwner: { seeds: [2, 3, 5], every: 10, name: 'the owner in the stale map is down' },
+  noMap: { seeds: [3], every: 10, name: 'a new clerk cannot reach the directory' },
+  threeServers: { seeds: [7], every: 10, name: 'a clerk looks for the leader of a group' },
+};
 
 export default defineScenario({
   steps: ['B2'],
@@ -10,9 +15,10 @@ export default defineScenario({
   // Some programs already migrate shards at this step. Enable `moves-by-the-map` so that an
   // incorrect migration is reported directly, instead of showing up as a stall.
   extraRules: ['moves-by-the-map', 'ends-by-deadline', 'serves-meanwhile'],
+  cases: CASES,
   witnesses: { refused: 'a clerk was called again after five new configurations' },
   async run(story) {
-    if (isNthSeed(story, 7)) return callGroupOfThree(story);
+    if (story.isCase(CASES.threeServers)) return callGroupOfThree(story);
     story.startCluster({ groups: 3 });
     story.startClients(['c1', 'c2']);
     const groups = ['g1', 'g2', 'g3'];
@@ -29,7 +35,7 @@ export default defineScenario({
     // `serves-meanwhile` covers only calls that begin after the install.
     await story.sleep(1);
     // The owner in c1's map either rejects the request or doesn't reply.
-    const silent = story.vary('silent owner', [false, true]) && story.nemesis.crash(missed ?? '');
+    const silent = story.isCase(CASES.silentOwner) && story.nemesis.crash(missed ?? '');
     await story.append('c1', { key: 'b', ...(silent && { within: 30_000 }) });
     if (silent) silent.end();
     await story.append('c1');
@@ -42,7 +48,7 @@ export default defineScenario({
     // in the middle of an RPC timeout or a retry delay.
     story.crash(...groups);
     for (const within of [310, 330, 350, 370]) await story.append('c1', { within });
-    if (isNthSeed(story, 3)) await callWithoutMap(story);
+    if (story.isCase(CASES.noMap)) await callWithoutMap(story);
     story.restart(...groups);
   },
 });

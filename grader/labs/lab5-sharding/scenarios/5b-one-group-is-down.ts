@@ -22,6 +22,15 @@ async function loseReads(story: ShardStory): Promise<void> {
   await read;
 }
 
+const CASES = {
+  lostReads: {
+    seeds: [2],
+    every: 4,
+    shuffle: 'lost reads',
+    name: "a waiting clerk's reads of the map are lost",
+  },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 4,
@@ -29,6 +38,7 @@ export default defineScenario({
   note: '19-sharding#the-three-steps',
   shape: 'story',
   extraRules: ['serves-meanwhile', 'asks-seldom'],
+  cases: CASES,
   witnesses: { down: 'other shards were served while a new owner, then an old one, was down' },
   async run(story) {
     story.startCluster({ groups: 4 });
@@ -50,7 +60,7 @@ export default defineScenario({
     // By the second round of calls, the clerks know that g4 is a new owner.
     await callAll(story);
     await callAll(story);
-    if (story.vary('lost reads', [false, true, false, false])) await loseReads(story);
+    if (story.isCase(CASES.lostReads)) await loseReads(story);
     story.witness('down', !story.isUp('g1'));
     story.restart('g1');
     await next;

@@ -1,5 +1,20 @@
 import { defineScenario } from '#kit/lab5';
 
+const CASES = {
+  newClient: {
+    seeds: [2],
+    every: 3,
+    shuffle: 'first request',
+    name: 'a new client sends the first request',
+  },
+  migration: {
+    seeds: [3],
+    every: 3,
+    shuffle: 'first request',
+    name: 'a migration sends the first request',
+  },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 0,
@@ -7,6 +22,7 @@ export default defineScenario({
   note: '19-sharding#who-answers',
   shape: 'story',
   seeds: 3,
+  cases: CASES,
   witnesses: { restarted: 'a group restarted after it had executed a write' },
   async run(story) {
     story.startCluster({ groups: 2, servers: 3 });
@@ -19,8 +35,7 @@ export default defineScenario({
     story.restart(...story.dice.shuffled(servers).slice(0, story.dice.pick([2, 3])));
     story.witness('restarted', status === 'ok');
     // A Raft without no-ops applies its log again only after the first request has been proposed.
-    const first = story.vary('first request', ['old client', 'new client', 'migration']);
-    if (first === 'migration') await story.join(['g2']);
-    await story.get(first === 'new client' ? 'c2' : 'c1');
+    if (story.isCase(CASES.migration)) await story.join(['g2']);
+    await story.get(story.isCase(CASES.newClient) ? 'c2' : 'c1');
   },
 });

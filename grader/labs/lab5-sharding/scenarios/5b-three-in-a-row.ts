@@ -2,19 +2,36 @@ import { defineScenario, matchSteps, matchWrites, varyGroupSize, type ShardStory
 
 const GROUPS = ['g1', 'g2', 'g3'];
 
+const CASES = {
+  oldCopy: {
+    seeds: [2],
+    every: 4,
+    shuffle: 'prelude',
+    name: 'the next owner has held the shard before',
+  },
+  lostRace: {
+    seeds: [3],
+    every: 4,
+    shuffle: 'prelude',
+    name: 'a controller first loses a race for the map',
+  },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 2,
   title: 'no data is lost if a shard gets a new owner while it is still moving.',
   note: '19-sharding#the-three-steps',
   shape: 'story',
+  cases: CASES,
   witnesses: { moved: 'three configurations in a row moved the same shard' },
   async run(story) {
     story.startCluster({ groups: 3, servers: varyGroupSize(story), controllers: 3 });
     story.startClients(['c1', 'c2']);
     await story.join(GROUPS);
     for (const client of story.clientIds) await story.append(client);
-    await story.vary('prelude', [undefined, leaveOldCopy, loseRace, undefined])?.(story);
+    if (story.isCase(CASES.oldCopy)) await leaveOldCopy(story);
+    if (story.isCase(CASES.lostRace)) await loseRace(story);
     const first = story.map.newest.num;
     story.nemesis.delay(matchSteps('InstallShard'), 100);
     const start = GROUPS.indexOf(story.map.newest.shards[0] ?? '');

@@ -1,6 +1,5 @@
 import { defineScenario, matchSteps, parseStep, parseStepReply, type ShardStory } from '#kit/lab5';
 import { OperationDice, parseClientRequest } from '#kit/lab4';
-import { seedNumber } from '#kit/wide';
 
 /**
  * Returns a function that makes a write. The first seeds use only appends, which give the clearest
@@ -9,7 +8,7 @@ import { seedNumber } from '#kit/wide';
 function createWriter(story: ShardStory) {
   const operations = new OperationDice(story, ['a'], 20);
   return async (client: string, clerk: number): Promise<unknown> => {
-    if (seedNumber(story) <= 4) return story.append(client, { clerk });
+    if (story.isCase(CASES.onlyAppends)) return story.append(client, { clerk });
     const operation = operations.drawWrite();
     return operations.noteOutcome(operation, await story.call(client, operation, { clerk }));
   };
@@ -32,12 +31,17 @@ async function writeDuringFreeze(story: ShardStory, from: string, to: string): P
   await Promise.all([write, move]);
 }
 
+const CASES = {
+  onlyAppends: { seeds: [1, 2, 3, 4], name: 'every write is an append' },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 4,
   title: 'only one group serves a read or write that arrives while its shard moves.',
   note: '19-sharding#who-answers',
   shape: 'story',
+  cases: CASES,
   witnesses: { met: 'a request arrived while its shard was being frozen' },
   async run(story) {
     story.startCluster({ groups: 2 });

@@ -1,5 +1,9 @@
 import { defineScenario, varyGroupSize, varySnapshot } from '#kit/lab5';
-import { seedNumber } from '#kit/wide';
+
+const CASES = {
+  install: { seeds: [1], every: 2, name: 'the migration is stuck at InstallShard' },
+  reply: { seeds: [2, 3], every: 4, name: 'the step takes effect, but its reply is lost' },
+};
 
 export default defineScenario({
   steps: ['C2'],
@@ -7,6 +11,7 @@ export default defineScenario({
   title: 'a controller finishes a migration after all nodes restart in the middle of it.',
   note: '19-sharding#finish-what-others-began',
   shape: 'story',
+  cases: CASES,
   witnesses: { frozen: 'all nodes restarted in the middle of a migration' },
   async run(story) {
     story.startCluster({ groups: 2, servers: varyGroupSize(story), controllers: 2 });
@@ -14,10 +19,9 @@ export default defineScenario({
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
     await story.append('c1');
-    const seed = seedNumber(story);
     const lost = story.nemesis.drop({
-      method: seed % 2 === 1 ? 'InstallShard' : 'FreezeShard',
-      kind: seed % 4 < 2 ? 'rpc' : 'rpc-reply',
+      method: story.isCase(CASES.install) ? 'InstallShard' : 'FreezeShard',
+      kind: story.isCase(CASES.reply) ? 'rpc-reply' : 'rpc',
     });
     void story.changeMap({ move: 0, to: 'g2' });
     await story.waitForProgress(() => lost.count > 0);

@@ -1,6 +1,6 @@
 import type { Millis } from '#harness';
 import { crowdShard, defineScenario, parseStep, whilePaused, type ShardStory } from '#kit/lab5';
-import { drawDuration, seedNumber } from '#kit/wide';
+import { drawDuration } from '#kit/wide';
 
 const GROUPS = ['g1', 'g2', 'g3'];
 /** The steps that may be blocked. Only the first two can keep a shard from arriving. */
@@ -10,19 +10,14 @@ const STEPS = ['FreezeShard', 'InstallShard', 'DeleteShard', 'DeleteShard'];
  * to record that the group is no longer needed.
  */
 const PAUSE: Millis = 3000;
-/**
- * The number of seeds. The last seed uses `LONGEST_OUTAGE`, which is long enough for a 300 ms
- * timeout to expire more than a thousand times.
- */
 const SEEDS = 19;
+/** Long enough for a 300 ms timeout to expire more than a thousand times. */
 const LONGEST_OUTAGE: Millis = 340_000;
 
-const isLongest = (story: ShardStory): boolean => seedNumber(story) % SEEDS === 0;
-/**
- * Whether to take down both a group and the directory without restarting k1. Seed 1 always does,
- * because with some salts no seed would pick that case at random.
- */
-const isTotal = (story: ShardStory): boolean => seedNumber(story) % SEEDS === 1;
+const CASES = {
+  total: { seeds: [1], every: SEEDS, name: 'a group and the directory are both down' },
+  longest: { seeds: [SEEDS], every: SEEDS, name: 'a group is down for 340 seconds' },
+};
 
 export default defineScenario({
   steps: ['C2'],
@@ -31,6 +26,7 @@ export default defineScenario({
   note: '19-sharding#finish-what-others-began',
   shape: 'swarm',
   seeds: SEEDS,
+  cases: CASES,
   witnesses: { stopped: 'a migration was blocked at one of its steps' },
   async run(story) {
     const { dice, nemesis } = story;
@@ -41,7 +37,7 @@ export default defineScenario({
       'abcdefgh'.charAt(story.map.newest.shards.indexOf(group));
     const [moving, staying] = [keyOf('g3'), keyOf('g1')];
     for (const client of ['c1', 'c2']) await story.append(client, { key: moving });
-    const isPlanned = isLongest(story) || isTotal(story);
+    const isPlanned = story.isCase(CASES.longest) || story.isCase(CASES.total);
     const method = dice.pick(isPlanned ? STEPS.slice(0, 2) : STEPS);
     const steps = nemesis.hold({ where: (message) => parseStep(message)?.method === method });
     const leave = { isAnswered: false };
@@ -53,7 +49,8 @@ export default defineScenario({
     if (isCrowded) await crowdShard(story, staying);
     steps.lift();
     steps.release();
-    const restarts = !isCrowded && !isTotal(story) && method !== 'DeleteShard' && dice.chance(0.35);
+    const restarts =
+      !isCrowded && !story.isCase(CASES.total) && method !== 'DeleteShard' && dice.chance(0.35);
     if (restarts) nemesis.crash('k1', { for: 5000 });
     if (!isCrowded) await runOutage(story, method === 'InstallShard' ? ['g1', 'g2'] : ['g3']);
     const { num } = story.map.newest;
@@ -72,10 +69,12 @@ export default defineScenario({
 /** Takes down these groups, the directory, or both, for longer than a call's deadline. */
 async function runOutage(story: ShardStory, groups: readonly string[]): Promise<void> {
   const both = [...groups, 's1'];
-  const choices = isTotal(story) ? [both] : [groups, groups, ['s1'], both, both];
-  const nodes = isLongest(story) ? groups : story.dice.pick(choices);
+  const choices = story.isCase(CASES.total) ? [both] : [groups, groups, ['s1'], both, both];
+  const nodes = story.isCase(CASES.longest) ? groups : story.dice.pick(choices);
   story.crash(...nodes);
-  const outage = isLongest(story) ? LONGEST_OUTAGE : drawDuration(story.dice, 15_000, 120_000);
+  const outage = story.isCase(CASES.longest)
+    ? LONGEST_OUTAGE
+    : drawDuration(story.dice, 15_000, 120_000);
   await whilePaused(story, ['c1', 'c2'], () => story.sleep(outage));
   story.restart(...nodes);
 }

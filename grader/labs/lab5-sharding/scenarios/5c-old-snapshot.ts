@@ -7,12 +7,22 @@ import {
   type ShardStory,
 } from '#kit/lab5';
 
+const CASES = {
+  lostReplies: {
+    seeds: [2],
+    every: 4,
+    shuffle: 'lost replies',
+    name: 'a reply to each migration step is lost',
+  },
+};
+
 export default defineScenario({
   steps: ['C1'],
   points: 1,
   title: 'stale and repeated migration requests do no harm, even after a restart.',
   note: '19-sharding#late-steps',
   shape: 'story',
+  cases: CASES,
   witnesses: { late: 'a duplicate of each migration step arrived after a snapshot restore' },
   async run(story) {
     story.startCluster({ groups: 2, servers: varyGroupSize(story), controllers: 2 });
@@ -51,7 +61,7 @@ export default defineScenario({
     // k2 doesn't know that the latest migration has finished, so it may repeat that one first.
     await story.move(0, 'g1', 'k2');
     await story.append('c1');
-    if (story.vary('lost replies', [false, true, false, false])) await repeatEachStep(story);
+    if (story.isCase(CASES.lostReplies)) await repeatEachStep(story);
   },
 });
 

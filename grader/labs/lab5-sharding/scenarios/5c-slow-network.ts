@@ -12,6 +12,21 @@ const CORNERS = {
   busy: { roundTrip: 20, controllers: 3, missed: 50 },
 } as const;
 
+const CASES = {
+  unknownWrite: {
+    seeds: [2],
+    every: 3,
+    shuffle: 'unknown write',
+    name: 'a write to the directory returns unknown',
+  },
+  busy: {
+    seeds: [3],
+    every: 3,
+    shuffle: 'network',
+    name: 'three controllers change the map at once',
+  },
+};
+
 export default defineScenario({
   steps: ['C2'],
   points: 0,
@@ -19,13 +34,14 @@ export default defineScenario({
   note: '19-sharding#find-the-group',
   shape: 'story',
   seeds: 3,
+  cases: CASES,
   witnesses: { moved: 'the map changed while a server of each group was down' },
   async run(story) {
-    const corner = story.vary('network', ['slow', 'slow', 'busy'] as const);
+    const corner = story.isCase(CASES.busy) ? 'busy' : 'slow';
     const { roundTrip, controllers, missed } = CORNERS[corner];
     story.startCluster({ groups: 3, servers: 3, controllers });
     story.startClients(['c1', 'c2']);
-    if (story.vary('unknown write', [false, true, false])) await joinWithLostReply(story);
+    if (story.isCase(CASES.unknownWrite)) await joinWithLostReply(story);
     else await story.join(['g1', 'g2']);
     await story.put('c1');
     // c2 and the other controllers miss these configurations, and those that follow.

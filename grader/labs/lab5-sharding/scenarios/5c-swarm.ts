@@ -32,7 +32,7 @@ export default defineScenario({
     answered: 'ten calls were answered',
   },
   async run(story) {
-    const { dice, nemesis } = story;
+    const { dice } = story;
     story.startCluster({ groups: GROUPS.length, controllers: CONTROLLERS.length });
     story.startClients(['c1', 'c2', 'c3']);
     witnessAnswers(story);
@@ -42,35 +42,44 @@ export default defineScenario({
     const first = story.map.newest.num;
     const hasMoved = (): boolean => story.map.newest.num > first + 2;
     const operations = new OperationDice(story, keys, 64);
-    await repeatRounds(hasMoved, async () => {
-      nemesis.setDials({
-        loss: dice.pick([0, 0.02, 0.05]),
-        duplication: dice.between(0, 0.2),
-        latency: { kind: 'uniform', min: 0.5, max: dice.between(2, 8) },
-        reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 600 } },
-      });
-      const victims = ['s1', ...GROUPS, ...CONTROLLERS];
-      const nodes = [...victims, ...story.clientIds];
-      const from = story.now();
-      const until = from + FAULT_DURATION;
-      const run = followRun(story, { for: FAULT_DURATION });
-      if (dice.chance(0.5)) strikeNodes(run, nodes);
-      else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
-      copyRequests(run);
-      restartGroupsAfterSnapshots(story, run, GROUPS);
-      crashBetweenSteps(story, until);
-      const changes = changeMapsUntil(story, CONTROLLERS, GROUPS, until, keys.map(shardOf));
-      const traffic = runWideClerks(story, {
-        operations,
-        gap: dice.between(10, 40),
-        until,
-        within: 800,
-      });
-      await endRound(story, until, hasMoved, [traffic, changes]);
-    });
+    await repeatRounds(hasMoved, () => runRound(story, keys, operations, hasMoved));
     story.witness('moved', hasMoved());
   },
 });
+
+/** Injects random faults for a while, as clients call and controllers change the map. */
+async function runRound(
+  story: ShardStory,
+  keys: readonly string[],
+  operations: OperationDice,
+  hasMoved: () => boolean,
+): Promise<void> {
+  const { dice, nemesis } = story;
+  nemesis.setDials({
+    loss: dice.pick([0, 0.02, 0.05]),
+    duplication: dice.between(0, 0.2),
+    latency: { kind: 'uniform', min: 0.5, max: dice.between(2, 8) },
+    reorder: { part: dice.between(0, 0.1), later: { kind: 'uniform', min: 20, max: 600 } },
+  });
+  const victims = ['s1', ...GROUPS, ...CONTROLLERS];
+  const nodes = [...victims, ...story.clientIds];
+  const from = story.now();
+  const until = from + FAULT_DURATION;
+  const run = followRun(story, { for: FAULT_DURATION });
+  if (dice.chance(0.5)) strikeNodes(run, nodes);
+  else nemesis.schedulePlan(generateSwarm(story.seed, { nodes, victims, from, until }));
+  copyRequests(run);
+  restartGroupsAfterSnapshots(story, run, GROUPS);
+  crashBetweenSteps(story, until);
+  const changes = changeMapsUntil(story, CONTROLLERS, GROUPS, until, keys.map(shardOf));
+  const traffic = runWideClerks(story, {
+    operations,
+    gap: dice.between(10, 40),
+    until,
+    within: 800,
+  });
+  await endRound(story, until, hasMoved, [traffic, changes]);
+}
 
 /**
  * On some seeds, moves a shard ten times so that the configuration number reaches two digits.

@@ -47,12 +47,22 @@ function dropSteps(story: ShardStory, controller: string): Stall {
   return { isStalled: () => lost.count > 4, end: () => lost.lift() };
 }
 
+const CASES = {
+  lostSteps: {
+    seeds: [3],
+    every: 3,
+    shuffle: 'stall',
+    name: "a controller's migration requests are lost",
+  },
+};
+
 export default defineScenario({
   steps: ['C2'],
   points: 2,
   title: 'clients and controllers keep working after a group has left and been shut down.',
   note: '19-sharding#who-is-still-needed',
   shape: 'story',
+  cases: CASES,
   witnesses: { left: 'a group was shut down after its shards had moved' },
   async run(story) {
     story.startCluster({ groups: 4, controllers: 3 });
@@ -68,7 +78,7 @@ export default defineScenario({
     await story.move(0, 'g1', 'k2');
     await story.move(0, 'g2', 'k2');
     // k3 picks up k1's unfinished migrations, stalls, and resumes after g3 has been shut down.
-    const stall = story.vary('stall', [pauseAtStep, pauseAtStep, dropSteps])(story, 'k3');
+    const stall = story.isCase(CASES.lostSteps) ? dropSteps(story, 'k3') : pauseAtStep(story, 'k3');
     const late = story.nemesis.hold(matchSteps('InstallShard', { from: 'k1' }));
     const left = switchOff(story, 'g3');
     await story.waitForProgress(() => !('g3' in story.map.newest.groups));

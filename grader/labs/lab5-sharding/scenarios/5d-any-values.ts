@@ -7,15 +7,7 @@ import {
   readKeys,
   type ShardStory,
 } from '#kit/lab5';
-import {
-  drawCount,
-  followRun,
-  OVER_128,
-  OVER_256,
-  isNthSeed,
-  splitTexts,
-  type TextPair,
-} from '#kit/wide';
+import { drawCount, followRun, OVER_128, OVER_256, splitTexts, type TextPair } from '#kit/wide';
 
 const GROUPS = ['g1', 'g2'];
 /** Keeps a shard, including the results saved in its sessions, within the contract's 4 KB. */
@@ -47,6 +39,12 @@ async function transactHundreds(story: ShardStory): Promise<void> {
   }
 }
 
+const CASES = {
+  manyKeys: { seeds: [2], every: 10, name: 'one transaction writes 130 keys' },
+  similarKeys: { seeds: [3], every: 10, name: 'different writes look equal when joined' },
+  manyTransactions: { seeds: [4], every: 10, name: 'a client makes 260 more transactions' },
+};
+
 export default defineScenario({
   steps: ['D1'],
   points: 2,
@@ -54,6 +52,7 @@ export default defineScenario({
   note: '20-transactions#all-or-nothing',
   shape: 'swarm',
   seeds: 6,
+  cases: CASES,
   witnesses: { removed: 'a transaction removed a key' },
   async run(story) {
     const { dice } = story;
@@ -91,8 +90,8 @@ export default defineScenario({
       // Before step D4, a shard may move only when all its locks are gone.
       if (dice.chance(0.04)) await story.sleep(1000).then(() => moveKey(story, dice.pick(keys)));
     }
-    if (isNthSeed(story, 2)) await writeTogether(story, createManyPairs());
-    if (isNthSeed(story, 3)) await writeTogether(story, splitTexts(ALL_SHARDS).flat());
-    if (isNthSeed(story, 4)) await transactHundreds(story);
+    if (story.isCase(CASES.manyKeys)) await writeTogether(story, createManyPairs());
+    if (story.isCase(CASES.similarKeys)) await writeTogether(story, splitTexts(ALL_SHARDS).flat());
+    if (story.isCase(CASES.manyTransactions)) await transactHundreds(story);
   },
 });

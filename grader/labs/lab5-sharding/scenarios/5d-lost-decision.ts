@@ -13,6 +13,51 @@ const KEYS = ['a', 'b'];
 /** Long enough for another client to give up waiting for a lock. */
 const LOSS_TIME = 400;
 
+const CASES = {
+  abortedFirst: {
+    seeds: [2],
+    every: 8,
+    shuffle: 'ending',
+    name: 'a different client records abort first',
+  },
+  restart: {
+    seeds: [3],
+    every: 8,
+    shuffle: 'ending',
+    name: 'the client restarts, and then aborts twice',
+  },
+  replyAtDeadline: {
+    seeds: [4],
+    every: 8,
+    shuffle: 'ending',
+    name: "the directory's replies are lost until the deadline",
+  },
+  requestAtDeadline: {
+    seeds: [5],
+    every: 8,
+    shuffle: 'ending',
+    name: 'the decision is lost until the deadline',
+  },
+  replyAtEviction: {
+    seeds: [6],
+    every: 8,
+    shuffle: 'ending',
+    name: "the directory's replies are lost until the session expires",
+  },
+  requestAtEviction: {
+    seeds: [7],
+    every: 8,
+    shuffle: 'ending',
+    name: 'the decision is lost until the session expires',
+  },
+  readingMap: {
+    seeds: [8],
+    every: 8,
+    shuffle: 'ending',
+    name: 'a new client decides while it may still be reading the map',
+  },
+};
+
 export default defineScenario({
   steps: ['D2'],
   points: 2,
@@ -20,55 +65,63 @@ export default defineScenario({
   note: '20-transactions#decide-once',
   shape: 'story',
   extraRules: ['tx/ends-by-deadline'],
+  cases: CASES,
   witnesses: {
     asked: 'a request to record a decision was lost',
     answered: 'the reply to a request to record a decision was lost',
   },
   async run(story) {
-    const { nemesis } = story;
     story.startCluster({ groups: 2, transactions: true });
     story.startClients(['c1', 'c2']);
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
     await story.move(1, 'g2');
-    for (const loss of ['asked', 'answered'] as const) {
-      const read = await readKeys(story, 'c1', KEYS);
-      if (read.status !== 'ok') return;
-      const decisions = nemesis.drop(matchDecisions('c1', loss));
-      // If the program sends its decision before recording it, only one group receives it.
-      const telling = nemesis.drop({ from: 'c1', to: 'g2', method: 'DecideTransaction' });
-      const write = replaceKeys(story, 'c1', KEYS, read.answers);
-      await story.waitForProgress(() => decisions.count > 0);
-      story.witness(loss, decisions.count > 0);
-      const other = readKeys(story, 'c2', KEYS);
-      await story.waitForSend('c2');
-      await story.sleep(LOSS_TIME);
-      decisions.lift();
-      telling.lift();
-      await Promise.all([write, other]);
-      await readKeys(story, 'c2', KEYS);
-    }
-    for (const method of ['PrepareTransaction', 'DecideTransaction']) {
-      const kind = story.dice.pick(['rpc', 'rpc-reply']);
-      const read = await readKeys(story, 'c1', KEYS);
-      if (read.status !== 'ok') return;
-      const lost = nemesis.drop({ kind, method, times: 1 });
-      await replaceKeys(story, 'c1', KEYS, read.answers);
-      await story.waitForProgress(() => lost.count > 0);
-      lost.lift();
-    }
-    await story.vary('ending', [
-      undefined,
-      () => abortFirst(story),
-      () => restartClient(story),
-      () => loseOutcome(story, 'answered', 'deadline'),
-      () => loseOutcome(story, 'asked', 'deadline'),
-      () => loseOutcome(story, 'answered', 'eviction'),
-      () => loseOutcome(story, 'asked', 'eviction'),
-      () => decideWhileReadingMap(story),
-    ])?.();
+    for (const loss of ['asked', 'answered'] as const)
+      if (!(await loseDecision(story, loss))) return;
+    for (const method of ['PrepareTransaction', 'DecideTransaction'])
+      if (!(await loseStep(story, method))) return;
+    if (story.isCase(CASES.abortedFirst)) await abortFirst(story);
+    if (story.isCase(CASES.restart)) await restartClient(story);
+    if (story.isCase(CASES.replyAtDeadline)) await loseOutcome(story, 'answered', 'deadline');
+    if (story.isCase(CASES.requestAtDeadline)) await loseOutcome(story, 'asked', 'deadline');
+    if (story.isCase(CASES.replyAtEviction)) await loseOutcome(story, 'answered', 'eviction');
+    if (story.isCase(CASES.requestAtEviction)) await loseOutcome(story, 'asked', 'eviction');
+    if (story.isCase(CASES.readingMap)) await decideWhileReadingMap(story);
   },
 });
+
+/** Loses c1's decision or its confirmation while c2 waits. Returns false if c1 can't read. */
+async function loseDecision(story: ShardStory, loss: 'asked' | 'answered'): Promise<boolean> {
+  const { nemesis } = story;
+  const read = await readKeys(story, 'c1', KEYS);
+  if (read.status !== 'ok') return false;
+  const decisions = nemesis.drop(matchDecisions('c1', loss));
+  // If the program sends its decision before recording it, only one group receives it.
+  const telling = nemesis.drop({ from: 'c1', to: 'g2', method: 'DecideTransaction' });
+  const write = replaceKeys(story, 'c1', KEYS, read.answers);
+  await story.waitForProgress(() => decisions.count > 0);
+  story.witness(loss, decisions.count > 0);
+  const other = readKeys(story, 'c2', KEYS);
+  await story.waitForSend('c2');
+  await story.sleep(LOSS_TIME);
+  decisions.lift();
+  telling.lift();
+  await Promise.all([write, other]);
+  await readKeys(story, 'c2', KEYS);
+  return true;
+}
+
+/** Loses one request to a group, or its reply. Returns false if c1 can't read. */
+async function loseStep(story: ShardStory, method: string): Promise<boolean> {
+  const kind = story.dice.pick(['rpc', 'rpc-reply']);
+  const read = await readKeys(story, 'c1', KEYS);
+  if (read.status !== 'ok') return false;
+  const lost = story.nemesis.drop({ kind, method, times: 1 });
+  await replaceKeys(story, 'c1', KEYS, read.answers);
+  await story.waitForProgress(() => lost.count > 0);
+  lost.lift();
+  return true;
+}
 
 /** Records `abort` just before c1's own decision arrives, as an impatient client would. */
 async function abortFirst(story: ShardStory): Promise<void> {

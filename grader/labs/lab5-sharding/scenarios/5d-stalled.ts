@@ -39,23 +39,29 @@ export default defineScenario({
     await story.move(shardOf(first), 'g1');
     await story.move(shardOf(second), 'g2');
     await transfer(story, 'c2', keys);
-    const read = await readKeys(story, 'c1', keys);
-    if (read.status !== 'ok') return;
-    const stall = stopAfterReplies(story, dice.pick([1, 1, 2, 3, 4]), dice.pick(FAULTS));
-    const write = { isOver: false };
-    const within = dice.pick([1000, 10_000, 60_000]);
-    const transaction = dice.chance(0.3)
-      ? readKeys(story, 'c1', keys, { within })
-      : replaceKeys(story, 'c1', keys, read.answers, { within });
-    void transaction.then(() => (write.isOver = true));
-    story.witness('stopped', await story.waitForProgress(() => stall.fault !== undefined));
-    for (const act of pickActions(story, keys)) await act();
-    const hasCrashed = !story.isUp('c1');
-    stall.fault?.end();
-    await story.until(() => write.isOver || hasCrashed, 70_000);
-    await transfer(story, 'c1', keys);
+    await stallTransaction(story, keys);
   },
 });
+
+/** Stalls c1 partway through a transaction, and lets it continue after some random actions. */
+async function stallTransaction(story: ShardStory, keys: readonly string[]): Promise<void> {
+  const { dice } = story;
+  const read = await readKeys(story, 'c1', keys);
+  if (read.status !== 'ok') return;
+  const stall = stopAfterReplies(story, dice.pick([1, 1, 2, 3, 4]), dice.pick(FAULTS));
+  const write = { isOver: false };
+  const within = dice.pick([1000, 10_000, 60_000]);
+  const transaction = dice.chance(0.3)
+    ? readKeys(story, 'c1', keys, { within })
+    : replaceKeys(story, 'c1', keys, read.answers, { within });
+  void transaction.then(() => (write.isOver = true));
+  story.witness('stopped', await story.waitForProgress(() => stall.fault !== undefined));
+  for (const act of pickActions(story, keys)) await act();
+  const hasCrashed = !story.isUp('c1');
+  stall.fault?.end();
+  await story.until(() => write.isOver || hasCrashed, 70_000);
+  await transfer(story, 'c1', keys);
+}
 
 /** Injects `harm` once the groups and the directory have sent c1 a total of `count` replies. */
 function stopAfterReplies(story: ShardStory, count: number, harm: FaultKind) {

@@ -11,6 +11,22 @@ import {
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 const RIVALS = ['c1', 'c2', 'c3', 'c4'];
 
+const CASES = {
+  threeDead: {
+    seeds: [2],
+    every: 4,
+    shuffle: 'load',
+    name: 'three dead clerks hold locks in every shard',
+  },
+  oneDead: { seeds: [3], every: 4, shuffle: 'load', name: 'a clerk dies while it locks its keys' },
+  burst: {
+    seeds: [4],
+    every: 4,
+    shuffle: 'load',
+    name: 'clerks compete for three keys for a second',
+  },
+};
+
 export default defineScenario({
   steps: ['D3'],
   points: 0,
@@ -18,6 +34,7 @@ export default defineScenario({
   note: '20-transactions#the-client-dies',
   shape: 'story',
   seeds: 4,
+  cases: CASES,
   witnesses: { met: 'a transaction had to wait for a lock that a different one held' },
   async run(story) {
     const { dice } = story;
@@ -27,12 +44,11 @@ export default defineScenario({
     story.on('send', ({ message }) => story.witness('met', isLockedReply(message)));
     setRoundTrip(story, story.vary('round trip', [20, 20, 20, 20, 6]));
     if (dice.chance(0.5)) crashMinorities(story);
-    const load = story.vary('load', ['all at once', 'three dead', 'dead client', 'burst']);
-    if (load === 'burst') {
+    if (story.isCase(CASES.burst)) {
       const keys = dice.shuffled(KEYS).slice(0, 3);
       return runTransactions(story, { keys, gap: 10, until: story.now() + 1000 });
     }
-    if (load === 'three dead') {
+    if (story.isCase(CASES.threeDead)) {
       // Each dead clerk holds its own key in every shard, so c1 meets their locks alternately.
       const dead = RIVALS.slice(1);
       const keysOf = (client: string): string[] => KEYS.map((key) => key + client);
@@ -44,7 +60,7 @@ export default defineScenario({
       }
       return void (await readKeys(story, 'c1', dead.flatMap(keysOf)));
     }
-    if (load === 'dead client') {
+    if (story.isCase(CASES.oneDead)) {
       let left = dice.integer(1, KEYS.length);
       onPrepared(story, 'c4', () => --left === 0 && story.crash('c4'));
       void readKeys(story, 'c4', KEYS);

@@ -1,5 +1,9 @@
 import { defineScenario, setUpReplicas } from '#kit/lab6';
-import { AWKWARD_KEYS, drawKeys, isNthSeed, splitTexts } from '#kit/wide';
+import { AWKWARD_KEYS, drawKeys, splitTexts } from '#kit/wide';
+
+const CASES = {
+  similarAdds: { seeds: [2], every: 10, name: 'different adds look equal when joined' },
+};
 
 export default defineScenario({
   steps: ['A1'],
@@ -7,6 +11,7 @@ export default defineScenario({
   title: 'any string can be a key or an item, and an item added twice is listed once.',
   note: '25-gossip#name-each-write',
   shape: 'story',
+  cases: CASES,
   witnesses: { added: 'all adds were confirmed' },
   async run(story) {
     const { dice } = story;
@@ -21,7 +26,7 @@ export default defineScenario({
       ...['x', 'y'].map((end) => ['notes', end.padStart(200, 'v')] as const),
       [`x${separator}y`, 'z'],
       ['x', `y${separator}z`],
-      ...(isNthSeed(story, 2) ? splitTexts().flat() : []),
+      ...(story.isCase(CASES.similarAdds) ? splitTexts().flat() : []),
     ] as const;
     let confirmed = 0;
     for (const [key, value] of adds) {

@@ -1,6 +1,5 @@
 import type { NodeId, Plain } from '#harness';
 import { defineScenario, setUpReplicas, untilConverged, type GossipStory } from '#kit/lab6';
-import { seedNumber } from '#kit/wide';
 
 /** Makes many adds while `receiver` is cut off, then delivers its messages in reverse order. */
 async function addInReverse(story: GossipStory, writer: NodeId, receiver: NodeId): Promise<void> {
@@ -34,16 +33,31 @@ async function addWhileCutOff(story: GossipStory, ends: readonly NodeId[]): Prom
   await untilConverged(story);
 }
 
+const CASES = {
+  cutOffEnds: {
+    seeds: [2, 3, 4, 5, 6, 7, 8, 9, 10],
+    every: 10,
+    name: 'the first messages about later adds are lost',
+  },
+  reversed: {
+    seeds: [3],
+    every: 3,
+    shuffle: 'reversed adds',
+    name: 'forty adds arrive in reverse order',
+  },
+};
+
 export default defineScenario({
   steps: ['A2'],
   points: 3,
   title: 'adds cross a chain of five replicas, even if messages arrive in reverse order.',
   note: '25-gossip#compare-and-repair',
   shape: 'story',
+  cases: CASES,
   witnesses: { crossed: 'an add reached the other end of the chain' },
   async run(story) {
     const [a, b, c, d, e] = await setUpReplicas(story, { replicas: 5 });
-    if (story.vary('reversed adds', [false, false, true])) await addInReverse(story, d, e);
+    if (story.isCase(CASES.reversed)) await addInReverse(story, d, e);
     story.partition([a], [c, d, e]);
     story.partition([b], [d, e]);
     story.partition([c], [e]);
@@ -52,6 +66,7 @@ export default defineScenario({
     await untilConverged(story);
     story.witness('crossed', await story.isShown(e, 'basket', 'tea'));
     // Gossip that is too slow misses the deadline only now and then.
-    if (seedNumber(story) > 1) for (let i = 0; i < 15; i++) await addWhileCutOff(story, [a, e]);
+    if (story.isCase(CASES.cutOffEnds))
+      for (let i = 0; i < 15; i++) await addWhileCutOff(story, [a, e]);
   },
 });

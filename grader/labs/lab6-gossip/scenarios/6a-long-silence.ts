@@ -1,5 +1,10 @@
 import { defineScenario, healAndConverge, setUpReplicas } from '#kit/lab6';
-import { drawDuration, seedNumber } from '#kit/wide';
+import { drawDuration } from '#kit/wide';
+
+const CASES = {
+  long: { seeds: [1], every: 2, name: 'the partition lasts at least five minutes' },
+  manyWrites: { seeds: [2], every: 2, name: 'the replica misses 150 writes' },
+};
 
 export default defineScenario({
   steps: ['A2'],
@@ -7,6 +12,7 @@ export default defineScenario({
   title: 'a replica catches up after being partitioned for minutes.',
   note: '25-gossip#compare-and-repair',
   shape: 'story',
+  cases: CASES,
   witnesses: { back: 'the reconnected replica showed the writes that it had missed' },
   seeds: 6,
   async run(story) {
@@ -18,9 +24,8 @@ export default defineScenario({
     await story.sleep(drawDuration(dice, 100, 60_000));
     nemesis.isolate(a);
     await story.add(a, 'basket', 'jam');
-    // Odd seeds test a long partition with one write, and even seeds a shorter one with 150 writes.
-    const isLong = seedNumber(story) % 2 === 1;
-    for (let i = 1; i <= (isLong ? 1 : 150); i++)
+    const isLong = story.isCase(CASES.long);
+    for (let i = 1; i <= (story.isCase(CASES.manyWrites) ? 150 : 1); i++)
       await story.add(i % 10 === 0 ? c : b, 'wishes', `w${i}`);
     await story.sleep(isLong ? dice.between(300_000, 700_000) : dice.between(5000, 70_000));
     await healAndConverge(story);

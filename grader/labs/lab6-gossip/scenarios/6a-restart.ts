@@ -1,5 +1,9 @@
 import { defineScenario, setUpReplicas, untilConverged } from '#kit/lab6';
-import { OVER_256, isNthSeed, restartAgainAndAgain } from '#kit/wide';
+import { OVER_256, restartAgainAndAgain } from '#kit/wide';
+
+const CASES = {
+  manyRestarts: { seeds: [2], every: 10, name: 'a replica restarts 260 times' },
+};
 
 export default defineScenario({
   steps: ['A3'],
@@ -7,6 +11,7 @@ export default defineScenario({
   title: 'a restarted replica still has the writes it confirmed or showed, and forwards them.',
   note: '25-gossip#save-before-you-show',
   shape: 'story',
+  cases: CASES,
   witnesses: { passedOn: 'an add reached a replica while its origin was down' },
   async run(story) {
     const { nemesis } = story;
@@ -14,7 +19,7 @@ export default defineScenario({
     await story.add(b, 'basket', 'tea');
     await story.untilShown(a, 'basket', 'tea');
     const isolation = nemesis.isolate(a);
-    if (isNthSeed(story, 2)) await restartAgainAndAgain(story, a, OVER_256);
+    if (story.isCase(CASES.manyRestarts)) await restartAgainAndAgain(story, a, OVER_256);
     // An add after a restart must not reuse the ID of an earlier add.
     for (const item of ['jam', 'egg', 'oil']) {
       await story.restart(a);

@@ -5,7 +5,12 @@ import {
   untilConverged,
   endOneOfTwins,
 } from '#kit/lab6';
-import { isNthSeed, splitTexts } from '#kit/wide';
+import { splitTexts } from '#kit/wide';
+
+const CASES = {
+  similarPuts: { seeds: [2], every: 10, name: 'different puts look equal when joined' },
+  unusualKeys: { seeds: [3], every: 10, name: 'registers have keys such as __proto__' },
+};
 
 export default defineScenario({
   steps: ['B2'],
@@ -13,6 +18,7 @@ export default defineScenario({
   title: 'each register keeps its own concurrent puts until a later put replaces them.',
   note: '26-merging#siblings',
   shape: 'story',
+  cases: CASES,
   witnesses: { siblings: 'a register showed two values' },
   async run(story) {
     const { nemesis } = story;
@@ -34,9 +40,9 @@ export default defineScenario({
     await story.readEverywhere();
     await healAndConverge(story);
     await endOneOfTwins(story, 'put');
-    if (isNthSeed(story, 3))
+    if (story.isCase(CASES.unusualKeys))
       for (const text of ['', 'constructor', '__proto__']) await story.put(a, text, text);
-    if (!isNthSeed(story, 2)) return;
+    if (!story.isCase(CASES.similarPuts)) return;
     // These puts collide in pairs if a program concatenates key and value.
     for (const pair of splitTexts().flat()) await story.put(a, ...pair);
   },

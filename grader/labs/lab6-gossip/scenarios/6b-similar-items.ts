@@ -1,5 +1,5 @@
 import { defineScenario, healAndConverge, setUpReplicas, type GossipStory } from '#kit/lab6';
-import { drawKeys, isNthSeed, splitTexts } from '#kit/wide';
+import { drawKeys, splitTexts } from '#kit/wide';
 
 /** Adds pairs of items that collide if key and item are concatenated, and removes one of each. */
 async function removeSplitTexts(story: GossipStory, node: string): Promise<void> {
@@ -10,12 +10,17 @@ async function removeSplitTexts(story: GossipStory, node: string): Promise<void>
   }
 }
 
+const CASES = {
+  similarAdds: { seeds: [2], every: 10, name: 'different adds look equal when joined' },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 2,
   title: 'a remove or put supersedes only the right values, even if strings are similar.',
   note: '26-merging#carts',
   shape: 'story',
+  cases: CASES,
   witnesses: { empty: 'the cart was empty after the last remove' },
   seeds: 4,
   async run(story) {
@@ -33,7 +38,7 @@ export default defineScenario({
       await story.remove(b, 'basket', text);
       await story.read(b, 'basket');
     }
-    if (isNthSeed(story, 2)) await removeSplitTexts(story, a);
+    if (story.isCase(CASES.similarAdds)) await removeSplitTexts(story, a);
     await healAndConverge(story);
     const found = await story.read(a, 'basket');
     story.witness('empty', Array.isArray(found) && found.length === 0);

@@ -1,5 +1,5 @@
 import { defineScenario, setUpReplicas, type GossipStory } from '#kit/lab6';
-import { drawDuration, seedNumber, OVER_128, isNthSeed } from '#kit/wide';
+import { drawDuration, OVER_128 } from '#kit/wide';
 
 async function removeManyAdds(story: GossipStory, node: string): Promise<void> {
   story.note(`One remove supersedes ${OVER_128} adds of the same item.`);
@@ -7,12 +7,18 @@ async function removeManyAdds(story: GossipStory, node: string): Promise<void> {
   await story.remove(node, 'basket', 'gum');
 }
 
+const CASES = {
+  longPartition: { seeds: [1], name: 'the stale replica is away for ten minutes' },
+  manyAdds: { seeds: [2], every: 10, name: 'one remove supersedes 130 adds' },
+};
+
 export default defineScenario({
   steps: ['B3'],
   points: 3,
   title: 'a stale replica or a delayed message brings back no removed or replaced value.',
   note: '26-merging#carts',
   shape: 'story',
+  cases: CASES,
   witnesses: { stale: 'a replica still showed the item after the remove' },
   seeds: 6,
   options: { forgivesForm: true },
@@ -34,8 +40,10 @@ export default defineScenario({
     await story.readEverywhere();
     // Catch programs that discard a tombstone after a timeout, or when the cart becomes empty.
     await story.remove(b, 'basket', 'egg');
-    if (isNthSeed(story, 2)) await removeManyAdds(story, b);
-    await story.sleep(seedNumber(story) === 1 ? 620_000 : drawDuration(dice, 100, 100_000));
+    if (story.isCase(CASES.manyAdds)) await removeManyAdds(story, b);
+    await story.sleep(
+      story.isCase(CASES.longPartition) ? 620_000 : drawDuration(dice, 100, 100_000),
+    );
     story.witness('stale', await story.isShown(c, 'basket', 'tea'));
     isolation.end();
     await story.waitAndRead();

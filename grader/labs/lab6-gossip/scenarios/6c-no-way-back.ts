@@ -1,5 +1,4 @@
 import { defineScenario, setUpReplicas, type GossipStory } from '#kit/lab6';
-import { isNthSeed } from '#kit/wide';
 
 /** A session reads, writes, and moves to a replica that may have received only its write. */
 async function followOwnWrite(story: GossipStory): Promise<void> {
@@ -17,15 +16,20 @@ async function followOwnWrite(story: GossipStory): Promise<void> {
   await story.read(c, 'basket', 'alice');
 }
 
+const CASES = {
+  ownWrite: { seeds: [4], every: 10, name: "a replica may have only the session's own write" },
+};
+
 export default defineScenario({
   steps: ['C1'],
   points: 5,
   title: 'a session that moves to a stale replica never reads an older value than before.',
   note: '26-merging#tokens',
   shape: 'story',
+  cases: CASES,
   witnesses: { stale: 'a session moved to a replica that still showed a removed item' },
   async run(story) {
-    if (isNthSeed(story, 4)) return followOwnWrite(story);
+    if (story.isCase(CASES.ownWrite)) return followOwnWrite(story);
     const [a, b, c] = await setUpReplicas(story);
     await story.add(a, 'basket', 'tea');
     await story.untilShownEverywhere('basket', 'tea');

@@ -1,5 +1,9 @@
 import { defineScenario, setUpReplicas } from '#kit/lab6';
-import { seedNumber } from '#kit/wide';
+
+const CASES = {
+  restart: { seeds: [2], every: 2, name: 'the stale replica restarts' },
+  oldToken: { seeds: [3], every: 3, name: 'the token is at least 40 seconds old' },
+};
 
 export default defineScenario({
   steps: ['C1'],
@@ -7,12 +11,13 @@ export default defineScenario({
   title: 'a session that moves across a partition either reads its own write or is told to wait.',
   note: '26-merging#tokens',
   shape: 'story',
+  cases: CASES,
   witnesses: { stale: 'a session moved to a replica that lacked its write' },
   async run(story) {
     const { dice, nemesis } = story;
     const [a, b] = await setUpReplicas(story);
     await story.sleep(5000);
-    const isLongSilent = seedNumber(story) % 3 === 0;
+    const isLongSilent = story.isCase(CASES.oldToken);
     if (isLongSilent) {
       await story.add(a, 'signs', 'heard');
       await story.untilShown(b, 'signs', 'heard');
@@ -24,7 +29,7 @@ export default defineScenario({
     await story.sleep(isLongSilent ? dice.between(40_000, 400_000) : 0);
     // Give b more writes than the sessions have seen, to catch tokens that are just a count.
     for (const item of ['tea', 'jam', 'egg']) await story.add(b, 'basket', item);
-    if (seedNumber(story) % 2 === 0) await story.restart(b);
+    if (story.isCase(CASES.restart)) await story.restart(b);
     // We don't require `not-yet` from b, because a program may put the write itself in the token.
     const isStale = !(await story.isShown(b, 'colour', 'mine'));
     await story.read(b, 'colour', 'alice');

@@ -1,4 +1,4 @@
-import { defineScenario } from '#kit/lab6';
+import { defineScenario, type GossipStory } from '#kit/lab6';
 import type { Change } from '../../../../labs/lab6-gossip/types.ts';
 
 /** A run may have 200 writes. This leaves two for the final check. */
@@ -21,17 +21,28 @@ const WORKLOADS = {
   },
 } as const satisfies Record<string, (i: number) => Change>;
 
+function pickWorkload(story: GossipStory): (i: number) => Change {
+  if (story.isCase(CASES.counter)) return WORKLOADS.counter;
+  return story.isCase(CASES.cart) ? WORKLOADS.cart : WORKLOADS.register;
+}
+
+const CASES = {
+  counter: { seeds: [2], every: 3, shuffle: 'data type', name: 'the sessions increment counters' },
+  cart: { seeds: [3], every: 3, shuffle: 'data type', name: 'the sessions add and remove items' },
+};
+
 export default defineScenario({
   steps: ['C1'],
   points: 4,
   title: 'an isolated replica keeps serving its own sessions, and their tokens stay small.',
   note: '26-merging#tokens',
   shape: 'story',
+  cases: CASES,
   witnesses: { served: 'the isolated replica confirmed all writes' },
   seeds: 3,
   extraRules: ['within-budget'],
   async run(story) {
-    const changeOf = WORKLOADS[story.vary('data type', ['register', 'counter', 'cart'] as const)];
+    const changeOf = pickWorkload(story);
     const replicas = story.startReplicas(story.vary('replicas', [3, 3, 5]));
     const [a, b] = replicas;
     story.nemesis.isolate(a);

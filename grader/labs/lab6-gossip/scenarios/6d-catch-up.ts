@@ -1,5 +1,11 @@
 import { defineScenario, healAndConverge, setUpReplicas } from '#kit/lab6';
-import { isNthSeed, seedNumber } from '#kit/wide';
+
+const CASES = {
+  onePeer: { seeds: [1], every: 3, name: 'only one of four peers is up' },
+  multibyte: { seeds: [2], every: 3, name: 'each character takes three bytes' },
+  escaped: { seeds: [3], every: 3, name: 'each character takes six bytes as JSON' },
+  burst: { seeds: [3], every: 10, name: 'sixty of the largest writes come at once' },
+};
 
 export default defineScenario({
   steps: ['D1', 'D2'],
@@ -7,11 +13,12 @@ export default defineScenario({
   title: 'a replica catches up on more writes than fit in one datagram.',
   note: '25-gossip#send-only-news',
   shape: 'story',
+  cases: CASES,
   witnesses: { back: 'the replica showed the last add that it had missed' },
   seeds: 3,
   async run(story) {
     // With only one of its four peers up, a replica gets the fewest chances to catch up.
-    const hasOnePeer = seedNumber(story) % 3 === 1;
+    const hasOnePeer = story.isCase(CASES.onePeer);
     const [a, b, ...others] = await setUpReplicas(story, {
       allowsBacklog: false,
       ...(hasOnePeer && { replicas: 5 }),
@@ -19,12 +26,13 @@ export default defineScenario({
     // Bypass the nemesis, so that these replicas stay down when its faults end.
     if (hasOnePeer) for (const node of others) story.world.beginFault({ kind: 'crash', node });
     story.nemesis.isolate(a);
-    // As JSON, these characters take 6, 1 and 3 bytes.
-    const filler = ['\u0001', '.', '\u8a9e'][seedNumber(story) % 3];
+    let filler = '.';
+    if (story.isCase(CASES.multibyte)) filler = '\u8a9e';
+    if (story.isCase(CASES.escaped)) filler = '\u0001';
     const item = (i: number): string => `item${i}`.padEnd(200, filler);
     for (let i = 1; i <= 400; i++) {
       // A burst of the largest possible writes overflows a reply or a batch that holds too many.
-      const isInBurst = isNthSeed(story, 3) && i <= 60;
+      const isInBurst = story.isCase(CASES.burst) && i <= 60;
       await story.add(b, isInBurst ? 'cart'.padEnd(200, filler) : `cart${i % 40}`, item(i));
       if (!isInBurst) await story.sleep(10);
     }

@@ -1,11 +1,22 @@
 import { defineScenario, waitInSlowChain } from '#kit/lab6';
 
+const CASES = {
+  consecutive: {
+    seeds: [1, 2],
+    every: 4,
+    shuffle: 'consecutive',
+    name: "the chain's replicas have consecutive IDs",
+  },
+  restarts: { seeds: [2, 3], every: 3, shuffle: 'restarts', name: "the chain's replicas restart" },
+};
+
 export default defineScenario({
   steps: ['D2'],
   points: 0,
   title: 'adds cross a chain of five replicas in 30 s, even if the store has up to 20 others.',
   note: '25-gossip#compare-and-repair',
   shape: 'story',
+  cases: CASES,
   witnesses: { crossed: 'an add reached the other end of the chain' },
   seeds: 4,
   finalCheck: { skip: 'the other scenarios of part D already run it with 25 replicas' },
@@ -14,7 +25,7 @@ export default defineScenario({
     const shuffled = story.startReplicas(story.vary('replicas', [25, 25, dice.integer(6, 24), 25]));
     // Consecutive IDs are the worst case for replicas that contact their peers in the same order.
     const start = story.vary('first replica', [1, 0, dice.integer(0, shuffled.length - 5)]);
-    const isConsecutive = story.vary('consecutive', [true, true, false, false]);
+    const isConsecutive = story.isCase(CASES.consecutive);
     const chain = (isConsecutive ? story.replicas : shuffled).slice(start, start + 5);
     const [first = '', last = ''] = [chain[0], chain.at(-1)];
     for (const node of shuffled.filter((one) => !chain.includes(one))) nemesis.crash(node);
@@ -26,7 +37,7 @@ export default defineScenario({
     await story.add(first, 'basket', 'tea');
     await story.add(last, 'basket', 'jam');
     // Restarts erase the outboxes, and shift the replicas' timers against each other.
-    for (const node of story.vary('restarts', [false, true, true]) ? dice.shuffled(chain) : []) {
+    for (const node of story.isCase(CASES.restarts) ? dice.shuffled(chain) : []) {
       await story.sleep(dice.between(0, 3000));
       await story.restart(node);
     }

@@ -20,11 +20,13 @@ const two: ScenarioHeading = {
   note: '04-rpc',
 };
 
-async function said(headings: Record<string, ScenarioHeading>): Promise<string[]> {
+async function said(headings: Record<string, ScenarioHeading>, source = ''): Promise<string[]> {
   const file = (id: string): string => `grader/labs/lab1-rpc/scenarios/${id}.ts`;
   const tree = treeOf({
     'notes/04-rpc.md': '# Calls\n## Ids\n',
-    ...Object.fromEntries(Object.keys(headings).map((id) => [file(id), ''])),
+    ...Object.fromEntries(
+      Object.keys(headings).map((id) => [file(id), id === '1a-two' ? source : '']),
+    ),
   });
   const load = async (wanted: string): Promise<ScenarioHeading> => {
     const found = Object.entries(headings).find(([id]) => file(id) === wanted);
@@ -37,6 +39,21 @@ async function said(headings: Record<string, ScenarioHeading>): Promise<string[]
 describe('scenarios', () => {
   it('agree with the manifest', async () => {
     expect(await said({ '1a-one': one, '1a-two': two })).toEqual([]);
+  });
+
+  const late = { seeds: [9], every: 10, name: 'a reply is late' };
+  const asks = 'story.isCase(CASES.late)';
+  it.each([
+    [{ cases: { late }, seeds: 9 }, asks, []],
+    [{ cases: { late }, shape: 'swarm' }, asks, []],
+    [{ cases: { late } }, asks, ['its first seed is 9, but grading stops at seed 8']],
+    [{ cases: { late }, seeds: 9 }, '', ['never asks for its case late']],
+    [{}, asks, ['Add cases: CASES']],
+    [{}, 'seedNumber(story) % 2', ['calls seedNumber']],
+  ] as const)('run all their cases: %j, %s', async (fields, source, expected) => {
+    expect(await said({ '1a-one': one, '1a-two': { ...two, ...fields } }, source)).toEqual(
+      expected.map((text) => expect.stringContaining(text)),
+    );
   });
 
   it.each<[string, ScenarioHeading, string]>([
