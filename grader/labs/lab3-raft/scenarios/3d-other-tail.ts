@@ -1,9 +1,5 @@
 import { reachAgreement, lastIndexOnDisk, defineScenario } from '#kit/lab3';
 
-const CASES = {
-  sameTerm: { seeds: [4], every: 4, name: "the conflicting entries have the snapshot's term" },
-};
-
 export default defineScenario({
   steps: ['D1', 'D2'],
   points: 1,
@@ -12,7 +8,6 @@ export default defineScenario({
   cites: 'Raft §5.3, §7',
   shape: 'story',
   extraRules: ['snapshot-when-needed'],
-  cases: CASES,
   witnesses: {
     parted: 'two servers had the same snapshot, followed by entries from different terms',
     replaced: 'one of those servers became leader, and the other accepted its entries',
@@ -22,12 +17,12 @@ export default defineScenario({
     const ids = story.startServers(3, { ballast: 20_000 });
     for (let n = dice.integer(5, 9); n > 0; n--) await reachAgreement(story);
     await story.sleep(120);
-    story.note('All servers snapshot their entire logs.');
+    story.note('All servers snapshot their entire logs, and a different server becomes leader.');
     for (const id of ids) await story.takeSnapshot(id);
     const covered = lastIndexOnDisk(story, 'n1');
     const first = (await story.waitForLeader()) ?? 'n1';
-    // If the leader stays, the conflicting entries have the same term as the snapshot.
-    const old = story.isCase(CASES.sameTerm) ? first : dice.pick(story.otherServers(first));
+    // If the leader stayed, the conflict would be in the snapshot's term: see `3d-same-term-tail`.
+    const old = dice.pick(story.otherServers(first));
     await story.makeLeader(old);
 
     story.note(`${old} is cut off, and accepts commands that reach no other server.`);

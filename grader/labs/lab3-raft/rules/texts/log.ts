@@ -152,7 +152,7 @@ export const logRuleTexts = [
   {
     id: 'retries-immediately',
     sentence: 'When a rejection lowers nextIndex, the leader sends its next request immediately.',
-    from: 'B4',
+    from: 'B2',
     judgesSpeed: true,
     onRequest: true,
     note: `${NOTE}#next-index`,

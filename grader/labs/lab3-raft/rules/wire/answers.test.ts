@@ -38,8 +38,8 @@ describe('read-is-confirmed', () => {
 });
 
 test('retries-immediately: reports a leader that retries only at each heartbeat', () => {
-  const backsUp = (delay: number): readonly string[] => {
-    const run = new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3']);
+  const backsUp = (delay: number, first = 12): readonly string[] => {
+    const run = new HandWrittenRaftRun().elect('n1', 1, ['n2', 'n3'], [first, 1]);
     for (const index of [9, 6, 3])
       run.exchange(
         run.at(run.now + delay).append('n1', 'n2', 1, [index, 1]),
@@ -49,11 +49,13 @@ test('retries-immediately: reports a leader that retries only at each heartbeat'
   };
   expect(backsUp(45)).toEqual(['retries-immediately']);
   expect(backsUp(10)).toEqual([]);
+  // A leader that pipelines may return to an index that it has already sent.
+  expect(backsUp(45, 3)).toEqual([]);
 });
 
 test('retries-immediately: `countsRepeats` covers a refusal that follows a heartbeat', () => {
   const backsUp = (options, delay) => {
-    const run = new HandWrittenRaftRun(options).elect('n1', 1, ['n2', 'n3']);
+    const run = new HandWrittenRaftRun(options).elect('n1', 1, ['n2', 'n3'], [12, 1]);
     for (const index of [9, 6, 3]) {
       const first = run.at(run.now + delay).append('n1', 'n2', 1, [index, 1]);
       run.at(run.now + 50).append('n1', 'n2', 1, [index, 1]);

@@ -1,6 +1,12 @@
 import { testAnswers } from './shared-tests.ts';
 
-testAnswers('lab3', [
+/** Costs a needless snapshot, although the follower's hint meets step D1's first condition. */
+const RESUMES_AT_LAST_ENTRY = {
+  from: 'conflictTerm) return index + 1;',
+  to: 'conflictTerm) return index;',
+};
+
+const MISTAKES = [
   {
     step: 'A1',
     killer: '3a-new-term',
@@ -200,6 +206,12 @@ testAnswers('lab3', [
     to: 'false',
   },
   {
+    step: 'D2',
+    killer: '3d-same-term-tail',
+    mistake: 'resumes at its last entry of the conflicting term',
+    ...RESUMES_AT_LAST_ENTRY,
+  },
+  {
     step: 'E1',
     killer: '3e-late-yes',
     mistake: 'counts pre-votes after a heartbeat',
@@ -227,4 +239,19 @@ testAnswers('lab3', [
     from: "return this.isStill('leader', args.term)",
     to: '$& && reply.success',
   },
+];
+
+testAnswers('lab3', MISTAKES, [
+  {
+    step: 'B2',
+    choice: 'sends each new entry in a request that starts with it',
+    from: 'return { index:',
+    to: `for (const [peer, progress] of this.progress) {
+      const { nextIndex } = progress;
+      progress.nextIndex = lastIndex(this.log);
+      void this.replicate(peer, progress);
+      progress.nextIndex = nextIndex;
+    } $&`,
+  },
+  { step: 'D1', choice: "relies only on the follower's conflict hint", ...RESUMES_AT_LAST_ENTRY },
 ]);
