@@ -69,6 +69,7 @@ const INCIDENTAL_FIELDS: ReadonlySet<string> = new Set([
   'aliases',
   'backupOf',
   'unfinishedRun',
+  'removedGrades',
   'undoneGrades',
   'restoredEntry',
   'possiblyUndoneEntries',

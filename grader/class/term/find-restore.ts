@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { readNumber } from '../tables/cells.ts';
 import type { ClassFiles } from '../tables/class-files.ts';
-import { hasSameFacts, listBackups, type BackupFiles } from './backups.ts';
+import { findBackupTable, hasSameFacts, listBackups, type BackupFiles } from './backups.ts';
 import { compareWithLedger, type Comparison } from './compare-with-ledger.ts';
 import { parseLedger, readBytes } from './ledger-file.ts';
 import { digestOf, type Ledger } from './ledger.ts';
@@ -28,7 +28,12 @@ export type Restore =
       readonly sharedDigest: string | undefined;
     }
   /** The instructor replaced the ledger, and `editCount` cells of the table differ from it. */
-  | { readonly kind: 'ledger'; readonly editCount: number }
+  | {
+      readonly kind: 'ledger';
+      readonly editCount: number;
+      /** Whether there is a newer backup, so that more than the last run is undone. */
+      readonly isOlder: boolean;
+    }
   /** The table may be an edited copy of the backup with this digest. Its cells count as edits. */
   | { readonly kind: 'similar'; readonly digest: string }
   /** The table is a backup that has no ledger. Its cells count as edits. */
@@ -110,8 +115,11 @@ function acceptRestoredLedger(
   saved: Ledger,
   editCount: number,
 ): { ledger: Ledger | undefined; restore: Restore } {
-  const left = editCount > 0 && findLoneTable(listBackups(files.table), saved.tableDigest);
-  if (!left) return { ledger: adopt(saved), restore: { kind: 'ledger', editCount } };
+  const backups = listBackups(files.table);
+  const left = editCount > 0 && findLoneTable(backups, saved.tableDigest);
+  const newest = backups.find(({ table }) => table === findBackupTable(files.table, 0));
+  const isOlder = ((newest && parseLedger(newest.ledger)) ?? saved).runCount > saved.runCount;
+  if (!left) return { ledger: adopt(saved), restore: { kind: 'ledger', editCount, isOlder } };
   throw new UsageError(
     `You restored a backup's ledger, but not its table. Rename ${left} to ${files.table} too.`,
   );

@@ -4,6 +4,11 @@ import path from 'node:path';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import { listBackups, nameUndone } from '../../../class/term/backups.ts';
 import { parseLedger } from '../../../class/term/ledger-file.ts';
+import type { RemovedGrade } from '../../../class/term/ledger.ts';
+import { quote } from '../../../class/submission/items.ts';
+import { showKey } from '../../../class/tables/cells.ts';
+import { groupBy } from '../../../engine/base/group-by.ts';
+import { listLabels, showDownload } from './summary.ts';
 import type { GradingSession } from '../../../class/term/open-session.ts';
 
 /** Says that the restore was noticed. Printed before grading. */
@@ -36,6 +41,23 @@ export function describeRestore({ restore, files }: GradingSession): string[] {
   ];
 }
 
+/** Lists the runs and edits to repeat, because their grades were lost in a restore. */
+export function describeLostGrades(lost: readonly RemovedGrade[], table: string): string[] {
+  if (lost.length === 0) return [];
+  const bySource = groupBy(lost, ({ columnKey, run }) => {
+    const column = columnKey && ` in ${quote(showKey(columnKey))}`;
+    if (!run) return `your edits${column}`;
+    const source = run.attempt ? showDownload(table, run.downloadPath) : 'the decisions file';
+    return `${source}, graded for ${run.target}${column}`;
+  });
+  return [
+    'The restore removed these grades. Before you import, repeat each run or edit that was right:',
+    ...[...bySource].map(([source, grades]) => `  ? ${source}: ${listLabels(grades)}`),
+    "  Repeat a run with its original flags. Don't type its scores, which would make them manual " +
+      'grades.',
+  ];
+}
+
 /** Asks about a restore that can't be told from an edit, or from a different restore. */
 export function askAboutRestore(session: GradingSession): string[] {
   const { restore, files } = session;
@@ -59,6 +81,11 @@ export function askAboutRestore(session: GradingSession): string[] {
       `? The table had ${formatCount(restore.editCount, 'difference')} from the restored ledger, ` +
         "which were kept as your edits. If you didn't make them, don't import the table. Restore " +
         "that backup's table too, and rerun the command.",
+    ];
+  if (restore?.kind === 'ledger' && restore.isOlder)
+    return [
+      '? More than one run was undone. Their ledger was overwritten, so any lost grades ' +
+        "can't be listed. Before you import, repeat each of those runs that was right.",
     ];
   if (restore?.kind === 'table' && restore.sharedDigest !== undefined)
     return [

@@ -1,9 +1,11 @@
 /** Restoring a backup undoes the runs since, however the instructor goes about it. */
 import fs from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
+import { nameClassFiles } from '../../../class/tables/class-files.ts';
 import { parseCsv } from '../../../class/tables/csv.ts';
+import { readLedger } from '../../../class/term/ledger-file.ts';
 import { digestOf } from '../../../class/term/ledger.ts';
-import { startTerm } from '../../support/class/start-term.ts';
+import { LAB2, startTerm } from '../../support/class/start-term.ts';
 import { readScores, work, writeFiles } from '../../support/class/try-class.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -51,8 +53,9 @@ test.each(METHODS)('%s: a resaved backup undoes a run, which is said once', asyn
   expect((await grade(2, 9)).said).toContain('replace grades.csv by renaming grades.before.csv');
   restore[method]();
   rewrite((text) => `\uFEFF${text.replaceAll(',', ';').replace(';7;', ';7,00;')}`);
-  expect(await grade(1)).toMatchObject(undone('7,,'));
-  expect((await grade(1)).said).not.toContain('undone');
+  // Bo's grade is gone, which only the undone ledger can show.
+  expect(await grade(1)).toMatchObject(undone('7,,', method.endsWith('both') ? 0 : 1));
+  expect(await grade(1)).toMatchObject({ code: 0, said: expect.not.stringContaining('undone') });
 });
 
 test.each([1, 2, 3, 4, 5])('backup %i of the last five can be restored', async (number) => {
@@ -60,7 +63,41 @@ test.each([1, 2, 3, 4, 5])('backup %i of the last five can be restored', async (
   for (let day = 2; day <= 8; day++) await grade(day, 10 * day);
   expect(listBackups()).toHaveLength(5);
   restore[METHODS[number % 4]](number === 1 ? 'before' : `before-${number}`);
-  expect(await grade(1)).toMatchObject(undone(`${80 - 10 * number},,`));
+  expect(await grade(1)).toMatchObject(undone(`${80 - 10 * number},,`, number > 1 ? 1 : 0));
+});
+
+test('a restore names the later runs once, and repeating them is enough', async () => {
+  const { run, grade, restore, importTable } = await start();
+  const lab2 = { ...LAB2, column: 'MapReduce' };
+  await grade(5, 9);
+  await run(lab2);
+  await grade(2, 5, 'bo');
+  await grade(3, 8); // This doesn't count, but only because of the wrong download.
+  importTable();
+  restore.rename('before-4');
+  const { code, said } = await grade(1);
+  expect([code, ...said.match(/\w+, graded for .*/g).toSorted()]).toEqual([
+    1,
+    expect.stringMatching(/^day2, graded for lab1 in "Lab 1.*: Bo Li \(bo\)$/),
+    expect.stringMatching(/^day3, graded for lab1 in "Lab 1.*: Ada Li \(ada\)$/),
+    expect.stringMatching(/^two, graded for lab2 in "MapReduce.*: Ada Li \(ada\)$/),
+  ]);
+  for (const repeat of [() => run(lab2), () => grade(2)]) expect((await repeat()).code).toBe(0);
+  expect(await grade(3)).toMatchObject({ code: 0, cells: ['8,5,', '9,,'] });
+});
+
+test('lost grades and edits are still named after an interruption', async () => {
+  const { top, run, grade, restore, edit } = await start();
+  await grade(5, 9);
+  edit('cy', 'EX');
+  await grade(2, 5, 'bo');
+  restore.rename('before-2');
+  writeFiles(top, upload(3, 8));
+  await expect(run({ download: 'day3', runTasks: interrupt })).rejects.toThrow('interrupted');
+  expect(await grade(3)).toMatchObject({
+    code: 1,
+    said: expect.stringMatching(/day2, graded for lab1.*Bo.*\n.*your edits in "Lab 1.*Cy/),
+  });
 });
 
 test('a run that changes nothing makes no backup, whichever lab came last', async () => {
@@ -92,7 +129,7 @@ test('a copy undoes two runs whose changes to the table cancel out', async () =>
   await grade(5, 9);
   await grade(6, 7);
   restore.copy('before-2');
-  expect(await grade(2, 8)).toMatchObject(undone('8,,'));
+  expect(await grade(2, 8)).toMatchObject(undone('8,,', 1));
   expect((await grade(2)).said).not.toContain('undone');
 });
 
@@ -114,7 +151,7 @@ test('a resaved copy that left no trace needs review once it affects a grade', a
   expect(await grade(2, 8)).toMatchObject(asked("the copy wasn't recognized"));
   expect(await grade(2)).toMatchObject({ code: 0, cells: ['7,5,', ',,'] });
   restore.rename('before-3');
-  expect(await grade(2)).toMatchObject(undone('8,,'));
+  expect(await grade(2)).toMatchObject(undone('8,,', 1));
 });
 
 test.each([7, 9])(
@@ -151,7 +188,7 @@ test('a copy that was edited needs review, and the advice works', async () => {
   const { code, said } = await grade(1);
   const [, backup] = /Rename grades\.(\S+)\.csv to grades\.csv/.exec(said) ?? [];
   restore.rename(backup);
-  expect([code, await grade(1)]).toMatchObject([1, undone('7,,')]);
+  expect([code, await grade(1)]).toMatchObject([1, undone('7,,', 1)]);
 });
 
 test('a backup has the edits that were made before its run', async () => {
@@ -207,7 +244,7 @@ test("clearing a blocking value isn't a restore, but renaming the backup is", as
     delete lab.cells['bo'];
     if (isRenamed) restore.rename();
     else fs.writeFileSync(at('csv'), cleared);
-    expect(await grade(1)).toMatchObject({ code: 0, cells: [cells, ',,'] });
+    expect(await grade(1)).toMatchObject({ code: Number(isRenamed), cells: [cells, ',,'] });
   }
 });
 
@@ -288,7 +325,7 @@ test('an interrupted run and its resumption are undone together', async () => {
   await expect(run({ download: 'day2', runTasks: interrupt })).rejects.toThrow('interrupted');
   expect([(await grade(2)).cells[0], listBackups()]).toEqual(['9,5,', ['grades.before.csv']]);
   restore.rename();
-  expect(await grade(1)).toMatchObject(undone('7,,'));
+  expect(await grade(1)).toMatchObject(undone('7,,', 1));
 });
 
 test('a copy undoes a run that was interrupted before its first grade', async () => {
@@ -389,7 +426,10 @@ test.each([false, true])('a crash leaves matching pairs (after a restore: %s)', 
       const unmarked = fs.readFileSync(`${top}/${name}`, 'utf8').replace(/\r\n\r\n$/, '');
       expect(JSON.parse(ledger).table).toBe(digestOf(unmarked));
     }
-    expect(await grade(7)).toMatchObject({ code: 0, cells: [`${ada},5,`, ',,'] });
+    // The undone days are reported, unless the run had finished.
+    const { runCount, removedGrades } = readLedger(nameClassFiles(at('csv')));
+    const code = isUndo && (runCount === 6 || removedGrades) ? 1 : 0;
+    expect(await grade(7)).toMatchObject({ code, cells: [`${ada},5,`, ',,'] });
     const scores = ['before', 'before-2', 'before-3', 'before-4', 'before-5'].map((backup) =>
       Number(parseCsv(fs.readFileSync(at(`${backup}.csv`), 'utf8'))[1][3]),
     );
@@ -405,4 +445,21 @@ test("a run that only rebuilds a deleted table doesn't suggest starting over", a
   const { cells, said } = await grade(2);
   expect(cells[0]).toBe('9,,');
   expect(said).not.toContain('To undo this run, delete');
+});
+
+test('a new deadline names the other downloads that keep an earlier penalty', async () => {
+  const { top, run } = await start();
+  writeFiles(top, { ...upload(3, 5, 'bo'), ...upload(0, 5, 'cy') });
+  const grade = async (download: string, due: string, late = '20%') => {
+    const { code, said, cells } = await run({ download, due, late });
+    return [code, cells[0], said.match(/(?<=! \S*\/)day\d: .*/g)];
+  };
+  for (const download of ['day0', 'day1']) await grade(download, '2026-03-10');
+  expect(await grade('day3', '2026-03-10')).toEqual([0, '5.6,4,5', null]);
+  const [ada, bo] = ['day1: Ada Li (ada)', 'day3: Bo Li (bo)'];
+  expect(await grade('day0', '2026-03-14')).toEqual([0, '5.6,4,5', [ada, bo]]);
+  expect(await grade('day1', '2026-03-14')).toEqual([0, '7,4,5', [bo]]);
+  expect(await grade('day1', '2026-03-14')).toEqual([0, '7,4,5', null]);
+  expect(await grade('day1', '2026-03-14', '10%')).toEqual([0, '7,4,5', [bo]]);
+  expect(await grade('day3', '2026-03-14', '10%')).toEqual([0, '7,5,5', null]);
 });
