@@ -34,21 +34,25 @@ export class SiteLinks {
 
   readonly #rules: ReadonlyMap<string, string>;
   readonly #hasSolutions: boolean;
+  readonly #omitted: readonly string[];
 
   /**
    * @param rules the URL of each rule's explanation, with keys such as `lab3 one-vote`
    * @param hasSolutions whether pages may quote the solutions and link to them
+   * @param omitted other files that the site must not publish
    */
   constructor(
     pages: readonly SitePage[],
     rules: ReadonlyMap<string, string>,
     plays: PlayUrls = new Map(),
     hasSolutions = true,
+    omitted: readonly string[] = [],
   ) {
     this.pages = pages;
     this.plays = plays;
     this.#rules = rules;
     this.#hasSolutions = hasSolutions;
+    this.#omitted = omitted;
     const own = pages.flatMap(({ source, file }) =>
       source === undefined ? [] : [[source, file] as const],
     );
@@ -80,6 +84,7 @@ export class SiteLinks {
 
   /** A site without solutions also omits the other code that a debrief shows, such as mutants. */
   #isWithheld(target: string, from: string): boolean {
+    if (this.#omitted.includes(target)) return true;
     if (this.#hasSolutions || this.#pages.has(target) || isPicture(target)) return false;
     return SOLUTION.test(target) || SOLUTION.test(from);
   }

@@ -1,7 +1,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { listWrittenNames } from '../engine/install/list-folder.mjs';
+import { EXAM_ANSWERS } from '../engine/install/handout.ts';
 import { ANSWER_ASSETS } from './answers/answer-scripts.ts';
+import { sourcePageName } from './links.ts';
+
+/** The page of the exam's answers, in a site that lists it and in one that only links to it. */
+export const EXAM_ANSWER_PAGES = ['exam-answers.html', sourcePageName(EXAM_ANSWERS)];
 
 /** The names that the site generates for such files, by folder. */
 const GENERATED: Readonly<Record<string, RegExp>> = {
@@ -13,7 +18,9 @@ const GENERATED: Readonly<Record<string, RegExp>> = {
  * Removes the answers and the solutions' source pages from an earlier build of the site. Otherwise,
  * a site that omits them would still publish them if it were written to the same folder.
  */
-export function removeOldSolutions(site: string): void {
+export function removeOldSolutions(site: string, omitsExamAnswers = false): void {
+  if (omitsExamAnswers)
+    for (const name of EXAM_ANSWER_PAGES) fs.rmSync(path.join(site, name), { force: true });
   for (const [subfolder, pattern] of Object.entries(GENERATED)) {
     const folder = path.join(site, subfolder);
     for (const name of fs.existsSync(folder) ? listWrittenNames(folder) : [])

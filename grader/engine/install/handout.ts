@@ -21,6 +21,9 @@ export type Handout = {
   readonly suites: readonly PackedSuite[];
 };
 
+/** No handout includes this page. */
+export const EXAM_ANSWERS = 'docs/instructors/exam-answers.md';
+
 // Undefined in the course's repository. `init` rewrites the next line in the students' copy.
 export const HANDOUT = undefined as Handout | undefined;
 

@@ -59,6 +59,7 @@ export const STUDENT_COMMANDS = {
         value: 'URL',
         description: "the site's public URL, for link preview images",
       },
+      'no-exam-answers': { description: "omit the exam problems' answers and marking schemes" },
     },
     conflicts: [
       {
@@ -70,6 +71,11 @@ export const STUDENT_COMMANDS = {
         flag: 'url',
         needs: 'out',
         sentence: '--url needs --out: npm run notes -- --out site --url URL',
+      },
+      {
+        flag: 'no-exam-answers',
+        needs: 'out',
+        sentence: '--no-exam-answers needs --out: npm run notes -- --out site --no-exam-answers',
       },
     ],
     positionalError: 'npm run notes takes no arguments: the site has all notes and labs.',
