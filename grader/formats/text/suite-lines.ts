@@ -26,7 +26,9 @@ function findingsOf({ scenarios, survivors, mismatches, warnings }: SuiteCheck):
     ...problems,
     ...refusals,
     ...alive,
-    ...[...mismatches, ...warnings].map((one) => `! ${one}`),
+    ...[...mismatches, ...warnings].flatMap((text) =>
+      text.split('\n').map((line, i) => `${i === 0 ? '!' : ' '} ${line}`),
+    ),
   ];
 }
 

@@ -149,6 +149,7 @@ test('a check finds unfair tests, and tests that test nothing', async () => {
   expect(scenarios[1]?.problem).toMatch(/^scenarios\/random.ts:5: .*nondeterministic/);
   expect(warnings).toEqual(
     [
+      /^typo rejects the worked answer for B1 \(no-pair-lost\)/,
       /^empty: .*skeleton/,
       /typo.ts:6: .*filter/,
       /typo.ts:7: .*filter/,

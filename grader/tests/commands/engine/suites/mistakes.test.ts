@@ -209,9 +209,14 @@ test('a check warns about each test that cannot fail or cannot grade', async () 
   const expected = all.flatMap(([id, [, text]]) =>
     text ? `^scenarios/${id}.ts:5: .*${text}` : [],
   );
+  // Step A1 has no retries, so its worked answer can't get over a lost request.
+  const tooEarly = ['chained', 'guard', 'hasty', 'unmet'].map(
+    (id) =>
+      `^${id} rejects the worked answer for A1[^]*\nReplay: .* --entry .grades/answers/lab1a1`,
+  );
   expect(warnings.toSorted()).toEqual(
-    ['^lab.ts:1: later is listed twice', ...expected.toSorted()].map((one) =>
-      expect.stringMatching(one),
-    ),
+    ['^lab.ts:1: later is listed twice', ...tooEarly, ...expected]
+      .toSorted()
+      .map((one) => expect.stringMatching(one)),
   );
 });

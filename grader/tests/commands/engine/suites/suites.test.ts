@@ -153,7 +153,9 @@ test.runIf(IS_FULL_RUN)(
     writeFiles(folder, { 'scenarios/first-test.ts': scenario });
     const { scenarios, warnings } = await checkSuite(await loadSuite(folder, LABS), []);
     expect(scenarios).toMatchObject([{ id: 'first-test', rejected: [] }]);
-    expect(warnings.join()).toContain('first-test rejects all-parts/four-designs');
+    expect(warnings.join()).toMatch(
+      /first-test rejects all-parts\/four-designs.*\n.*first-test.ts:8: .*\nReplay: npm run replay/,
+    );
   },
 );
 
