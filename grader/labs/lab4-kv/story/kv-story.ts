@@ -369,6 +369,11 @@ export class KvStory extends RaftStory {
     return this.until(() => this.#unanswered.size === 0, MAX_REPLY_TIME);
   }
 
+  /** @internal Whether a server has yet to answer a request that it received. */
+  get hasOpenRequests(): boolean {
+    return this.#unanswered.size > 0;
+  }
+
   /** @internal Like `waitForReplies`, for the registrations with these delivery IDs. */
   async waitForRegistrations(ids = [...this.pendingRegistrations.keys()]): Promise<void> {
     const areAnswered = (): boolean => !ids.some((id) => this.pendingRegistrations.has(id));

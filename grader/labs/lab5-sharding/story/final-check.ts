@@ -15,6 +15,7 @@ import {
 import type { Key } from '#lab4';
 import { shardOf, type GroupId, type Shard } from '../../../../labs/lab5-sharding/types.ts';
 import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
+import { hasRestarted, stopsForLaterStep } from '../../../kit/later-step.ts';
 import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
 import { ALL_SHARDS } from './map-tracker.ts';
 import { deliverLateSteps, varyLastMove } from './setup.ts';
@@ -25,6 +26,8 @@ import { replaceKeys } from './transactions.ts';
 const MAX_WAIT: Millis = 60_000;
 /** A fallback limit. `clerk-recovers` ends the run after fewer failed calls. */
 const MAX_CALLS = 6;
+
+const LOST_CONTROLLER = { what: "a controller's crash during a migration", step: 'C2' };
 
 const createKey = (shard: Shard): Key => `${'abcdefgh'.charAt(shard)}-final`;
 
@@ -46,6 +49,9 @@ class FinalCheck {
   async run(): Promise<void> {
     const story = this.#story;
     const hasStore = this.#step >= 'B1' && story.serverIds.length > 0;
+    const hasCrashed = story.controllerIds.some((id) => !story.isUp(id) || hasRestarted(story, id));
+    const isInterrupted = hasStore && hasCrashed && !story.map.hasArrived();
+    if (isInterrupted && stopsForLaterStep(story, this.#scenario, LOST_CONTROLLER)) return;
     if (hasStore && this.#listClients().length === 0)
       story.startClients(['reader'], story.hasTransactions ? 1 : 0);
     // Part D requires a clerk to release an abandoned lock only while no server is isolated.
@@ -130,7 +136,7 @@ class FinalCheck {
         const ownKey = createKey(shardOf(key));
         if (!isServed(ownKey)) continue;
         written.add(ownKey);
-        await this.#callUntilAnswered(() =>
+        await this.#callUntilAnswered(ownKey, () =>
           story.hasTransactions && this.#step >= 'D1'
             ? replaceKeys(story, client, [ownKey], [null], { clerk })
             : story.call(client, varyOperation(story, ownKey, null, i), { clerk }),
@@ -168,7 +174,8 @@ class FinalCheck {
   #read(key: Key): Promise<boolean> {
     const story = this.#story;
     const [client = ''] = this.#listClients();
-    if (story.hasTransactions) return this.#callUntilAnswered(() => story.get(client, { key }));
+    if (story.hasTransactions)
+      return this.#callUntilAnswered(key, () => story.get(client, { key }));
     return askUntilAnswered(
       story,
       () => this.#listServers(key),
@@ -176,9 +183,16 @@ class FinalCheck {
     );
   }
 
-  async #callUntilAnswered(call: () => Promise<{ status: string }>): Promise<boolean> {
-    for (let i = 0; i < MAX_CALLS; i++) if ((await call()).status === 'ok') return true;
-    this.#story.markUnfinished('a clerk never completed its call');
+  /** Before step D3, skips a key with an abandoned lock, since no clerk has to release it. */
+  async #callUntilAnswered(key: Key, call: () => Promise<{ status: string }>): Promise<boolean> {
+    const story = this.#story;
+    const { finalCheck, steps } = this.#scenario;
+    // The built-in scenarios leave `finalCheck` unset, and give no reason to abandon a lock.
+    const mayAbandon = finalCheck === true && steps[0] < 'D3';
+    const isSkipped = (): boolean => mayAbandon && story.locks.isAbandoned(key, story.now());
+    for (let i = 0; i < MAX_CALLS; i++)
+      if (isSkipped() || (await call()).status === 'ok') return true;
+    story.markUnfinished('a clerk never completed its call');
     return false;
   }
 
