@@ -72,8 +72,9 @@ export async function runFinalCheck(story: GossipStory, scenario: Scenario): Pro
   story.nemesis.stop();
   const running = story.dice.shuffled(story.replicas).filter((node) => story.isUp(node));
   if (running.length === 0) return;
-  const hasRestart = running.some((node) => hasRestarted(story, node));
-  if (hasRestart && stopsForLaterStep(story, scenario, { what: 'a restart', step: 'A3' })) return;
+  const mayLoseWrites = story.writeCount > 0 && running.some((node) => hasRestarted(story, node));
+  if (mayLoseWrites && stopsForLaterStep(story, scenario, { what: 'a restart', step: 'A3' }))
+    return;
   if (story.step >= 'A2' && endsWithBareMajority(story, scenario)) await checkBareMajority(story);
   // A new write or a restart could wake up a stuck replica, so the old writes must spread first.
   await untilConverged(story, running);

@@ -57,7 +57,7 @@ const CASES = {
 
 for (const [title, run] of Object.entries(CASES)) {
   const [id, step, later] = title.split(/[ :]/);
-  test.runIf(isTested(id))(title, async () => {
+  test.runIf(isTested(id))(`the final check stops in ${title}`, async () => {
     const [lab, kit] = [findLab(id), await loadKit(id)];
     const folder = writeAnswerCopy(lab, id + step.toLowerCase(), buildProgramAfter(lab, step));
     const program = await loadProgram(`${folder}/index.ts`, lab, step[0]);
