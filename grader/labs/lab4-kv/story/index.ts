@@ -1,4 +1,5 @@
 /** The API for Lab 4's scenarios, imported as `#kit/lab4`. */
+import { tryRaftSteps } from '../../lab3-raft/story/step-trial.ts';
 import { findMissingField } from '../rules/wire/wire-rules.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
@@ -107,6 +108,7 @@ export const kit: LabKit = {
   },
   runFinalCheck,
   createBoot: createKvBoot,
+  stepTrials: { lab3: tryRaftSteps },
   createMessageNamer,
   findMissingField,
   labels,

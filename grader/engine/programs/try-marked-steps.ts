@@ -1,0 +1,47 @@
+/**
+ * Finds the unwritten steps of a dependency that no `todo` call in the bundle gives away. The
+ * skeleton marks some steps only with a comment, or with a `todo` in a helper that nothing calls
+ * yet. Finished programs often have such leftovers too, so a trial run must confirm each one.
+ */
+import type { Lab } from '../../kit/manifest.ts';
+import { GraderFault } from '../faults/grader-fault.ts';
+import type { TaskRunner } from '../host/host-pool.ts';
+import type { SubmissionBundle } from '../loader/bundle-submission.ts';
+import type { StudentSource } from '../recording/recording.ts';
+import { findNeededSteps, isFileOf, type MissingStep } from './dependency-labs.ts';
+
+const MARK = /\bTODO:? ([A-E]\d)\b|\btodo\(['"]([A-E]\d)['"]\)/;
+
+const listMarkedSteps = (lab: Lab, { files }: StudentSource): MissingStep[] =>
+  files.flatMap((source) => {
+    if (!source || !isFileOf(lab, source.file)) return [];
+    return source.lines.flatMap((text, index) => {
+      const [, inComment, step = inComment] = MARK.exec(text) ?? [];
+      const place = { file: source.file, line: index + 1, column: 1 };
+      return step === undefined ? [] : { lab, step, place };
+    });
+  });
+
+/**
+ * Skips the trial if the parts that need the marked steps already need a step in `missing`.
+ * @param bundleAlone bundles the dependency as a program of its own
+ */
+export async function tryMarkedSteps(
+  { parts }: Lab,
+  dependency: Lab,
+  source: StudentSource,
+  missing: readonly MissingStep[],
+  bundleAlone: () => Promise<SubmissionBundle>,
+  runner: TaskRunner,
+): Promise<MissingStep[]> {
+  const marked = listMarkedSteps(dependency, source).filter((candidate) =>
+    parts.some((part) => findNeededSteps(part, [...missing, candidate]).includes(candidate)),
+  );
+  if (marked.length === 0) return [];
+  const outcome = await runner.run(await bundleAlone(), { type: 'trial', lab: dependency.id });
+  if (outcome.kind === 'broken')
+    throw new GraderFault(`Can't check the steps of ${dependency.id}: ${outcome.error}`);
+  // If the program hangs or throws instead, the scenarios will report that.
+  const lacking = outcome.kind === 'result' ? outcome.result.todoSteps : [];
+  return lacking.flatMap((id) => marked.find(({ step }) => step === id) ?? []);
+}
