@@ -17,7 +17,7 @@ const listMarkedSteps = (lab: Lab, { files }: StudentSource): MissingStep[] =>
     if (!source || !isFileOf(lab, source.file)) return [];
     return source.lines.flatMap((text, index) => {
       const [, inComment, step = inComment] = MARK.exec(text) ?? [];
-      const place = { file: source.file, line: index + 1, column: 1 };
+      const place = { file: source.file, line: index + 1, column: 1, name: '' };
       return step === undefined ? [] : { lab, step, place };
     });
   });

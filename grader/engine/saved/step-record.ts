@@ -28,3 +28,14 @@ export function recordSteps(lab: string, steps: readonly StepProgress[]): void {
   });
   addToRecord(RECORD, lines);
 }
+
+/** Sets the states of some steps without grading them. A step without a state is unwritten. */
+export function saveStepStates(
+  lab: string,
+  states: ReadonlyMap<string, 'complete' | 'broken' | undefined>,
+): void {
+  const record = readStepRecord(lab);
+  const changed = [...states].filter(([step, state]) => record.get(step) !== state);
+  const lines = changed.map(([step, state = 'unwritten']) => `${lab} ${step} ${state}`);
+  addToRecord(RECORD, lines);
+}

@@ -191,12 +191,21 @@ export const STUDENT_COMMANDS = {
       yes: { description: 'replace your files with the original skeletons' },
       given: { description: 'restore given files instead, leaving your own files alone' },
       answer: { description: "use a step's worked answer instead of the skeletons" },
+      restore: {
+        value: 'BACKUP',
+        description: 'put back your files from this folder in .grades/before-reset',
+      },
     },
     conflicts: [
       {
         flag: 'answer',
         excludes: 'given',
         sentence: '--answer replaces your files, and --given leaves them alone. Use only one.',
+      },
+      {
+        flag: 'restore',
+        allowsOnly: ['yes'],
+        describe: (other) => `--restore puts back your own files, so use it without --${other}.`,
       },
     ],
   }),

@@ -20,7 +20,7 @@ import {
   type SavedFailure,
 } from '../../../engine/saved/failure-format.ts';
 import { finishGrade, grade, studentEntry } from '../../../engine/grade.ts';
-import { readLastReport } from '../../../engine/saved/grade-reports.ts';
+import { readSavedReport } from '../../../engine/saved/grade-reports.ts';
 import {
   createSavedFailure,
   loadSavedFailures,
@@ -57,7 +57,7 @@ type FailedRun = {
 
 /** Looks up the scenario's failing seed in the last report, along with that run's `--base`. */
 function findLastFailedRun(lab: Lab, id: string): FailedRun {
-  const { scenarios = [], base, course: release } = readLastReport(lab) ?? {};
+  const { scenarios = [], base, course: release } = readSavedReport(lab) ?? {};
   const { number, digest } = scenarios.find((one) => one.id === id)?.failure?.seed ?? {};
   return { number, release, ...(digest !== undefined && { digest }), ...(base && { base }) };
 }

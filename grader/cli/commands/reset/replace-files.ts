@@ -5,28 +5,52 @@ import { displayPath, GRADES_FOLDER, WORKSPACE } from '../../../engine/paths.ts'
 import { describeWriteError } from '../../../engine/saved/write-errors.ts';
 import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
 
+export const BACKUPS_FOLDER = path.join(GRADES_FOLDER, 'before-reset');
+
+const exists = (file: string): boolean =>
+  fs.lstatSync(file, { throwIfNoEntry: false }) !== undefined;
+
 /**
- * Replaces workspace files after backing them up in `.grades/before-reset/`. A file that maps to
- * undefined is deleted.
- * @returns the backup folder, or undefined if none of the files existed
+ * Copies workspace files to a new folder in `.grades/before-reset/`.
+ * @returns the folder, or undefined if none of the files exist
  * @throws UsageError
  */
-export function replaceFiles(texts: ReadonlyMap<string, string | undefined>): string | undefined {
-  const time = new Date().toISOString().replaceAll(':', '-');
-  const kept = path.join(GRADES_FOLDER, 'before-reset', time);
-  for (const [file, text] of texts) {
+export function backUpFiles(files: Iterable<string>): string | undefined {
+  const folder = path.join(BACKUPS_FOLDER, new Date().toISOString().replaceAll(':', '-'));
+  for (const file of files) {
     const here = path.join(WORKSPACE, file);
     try {
-      const found = fs.lstatSync(here, { throwIfNoEntry: false });
       // Without a filter, some versions of Node on Windows skip folders with accented names.
       const options = { recursive: true, filter: () => true };
-      if (found) fs.cpSync(here, path.join(kept, file), options);
-      if (text === undefined || found?.isDirectory()) fs.rmSync(here, { recursive: true });
-      if (text !== undefined) writeFileAtomic(here, text);
+      if (exists(here)) fs.cpSync(here, path.join(folder, file), options);
     } catch (error) {
-      const others = fs.existsSync(kept) ? ` Your previous files are in ${displayPath(kept)}.` : '';
+      // A partial backup must not pass for the student's latest work.
+      if (fs.existsSync(folder)) fs.rmSync(folder, { recursive: true });
+      const why = describeWriteError(error);
+      throw new UsageError(`${file} cannot be backed up: ${why}. Nothing was changed.`);
+    }
+  }
+  return fs.existsSync(folder) ? folder : undefined;
+}
+
+/**
+ * Replaces workspace files. A file that maps to undefined is deleted.
+ * @param backup the folder that has the previous files, if any
+ * @throws UsageError
+ */
+export function replaceFiles(
+  contents: ReadonlyMap<string, string | Uint8Array | undefined>,
+  backup: string | undefined,
+): void {
+  for (const [file, content] of contents) {
+    const here = path.join(WORKSPACE, file);
+    try {
+      const isFolder = fs.lstatSync(here, { throwIfNoEntry: false })?.isDirectory();
+      if (content === undefined || isFolder) fs.rmSync(here, { recursive: true });
+      if (content !== undefined) writeFileAtomic(here, content);
+    } catch (error) {
+      const others = backup ? ` Your previous files are in ${displayPath(backup)}.` : '';
       throw new UsageError(`${file} cannot be replaced: ${describeWriteError(error)}.${others}`);
     }
   }
-  return fs.existsSync(kept) ? displayPath(kept) : undefined;
 }

@@ -4,7 +4,7 @@ import { findSkeleton, findOriginal } from '../../../engine/loader/skeletons.ts'
 import { readTarget } from '../../args/targets.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
-import { WORKSPACE, labFolder, ROOT } from '../../../engine/paths.ts';
+import { displayPath, WORKSPACE, labFolder, ROOT } from '../../../engine/paths.ts';
 import type { CommandLine } from '../declarations/index.ts';
 import { LABS } from '../../../labs/index.ts';
 import { escapeControlChars } from '../../../engine/base/escape-control-chars.ts';
@@ -13,14 +13,20 @@ import {
   listModifiedGivenFiles,
   listModifiedHarnessFiles,
 } from '../../../engine/programs/provided-files.ts';
-import { hasText } from '../../../engine/answers/answer-copy.ts';
-import { readAnswers } from '../../../engine/answers/answers.ts';
+import { readAnswers, type ProgramFiles } from '../../../engine/answers/answers.ts';
 import { buildAnswerFiles, findAnswer, nameAnswer } from '../../../engine/answers/find-answer.ts';
-import { detectStyle } from '../../../formats/text/terminal-style.ts';
-import { createPrinter } from '../../terminal/printer.ts';
 import { NO_ANSWER } from '../show-answer.ts';
+import { formatRestoreArgs, listBackups, readLabFiles } from './backups.ts';
 import { findCommittedText } from './committed-text.ts';
-import { replaceFiles } from './replace-files.ts';
+import { CourseTexts } from './course-texts.ts';
+import { planFiles, renameHelpers } from './plan-files.ts';
+import { backUpFiles, replaceFiles } from './replace-files.ts';
+import { replaceProgram, type Replacement } from './replace-program.ts';
+import {
+  planAnswerProgress,
+  planRestoredProgress,
+  planSkeletonProgress,
+} from './reset-progress.ts';
 
 /** The files that a student writes for a lab, or for a part of it. */
 const studentFiles = ({ lab, part }: GradeTarget): string[] => [
@@ -33,10 +39,6 @@ const studentFiles = ({ lab, part }: GradeTarget): string[] => [
 
 const describeLoss = (files: readonly string[]): string =>
   `This copy of the course is missing the original of ${files.join(', ')}. Use a fresh copy.`;
-
-function sayDone(kept: string | undefined): void {
-  console.log(kept === undefined ? 'Done.' : `Done. Your previous files are in ${kept}.`);
-}
 
 /**
  * `npm run reset [lab1] -- --given` restores the files that the course provides. It doesn't ask for
@@ -57,27 +59,19 @@ function restoreGivenFiles(words: readonly string[]): number {
     (file) => texts.get(file) === undefined && isProvided(file),
   );
   for (const file of lost) texts.delete(file);
-  const kept = replaceFiles(texts);
+  const backup = backUpFiles(texts.keys());
+  replaceFiles(texts, backup);
   for (const [file, text] of texts)
     console.log(escapeControlChars(`${text === undefined ? 'Removed' : 'Restored'} ${file}`));
-  if (texts.size > 0) sayDone(kept);
+  if (texts.size > 0)
+    console.log(backup ? `Done. Your previous files are in ${displayPath(backup)}.` : 'Done.');
   if (lost.length > 0) throw new UsageError(describeLoss(lost));
   if (texts.size === 0) console.log('No given files have been modified.');
   return 0;
 }
 
-function askToConfirm(files: Iterable<string>, replacement: string, args: string): number {
-  createPrinter(detectStyle())(
-    `These files will be replaced with ${replacement}:`,
-    ...[...files].map((file) => `  ${file}`),
-    'Your versions will be saved in .grades/before-reset. To continue, run: ' +
-      `npm run reset ${args} --yes`,
-  );
-  return 0;
-}
-
 /** `npm run reset lab3b2 -- --answer` replaces the student's files with an answer's program. */
-function resetToAnswer(target: GradeTarget, isConfirmed: boolean): number {
+function planAnswer(target: GradeTarget, course: CourseTexts, current: ProgramFiles): Replacement {
   const { lab, part, step } = target;
   const answer = findAnswer(target);
   if (!answer) {
@@ -87,37 +81,67 @@ function resetToAnswer(target: GradeTarget, isConfirmed: boolean): number {
       `Specify one answer, for example: npm run reset ${nameAnswer(lab, first)} -- --answer`,
     );
   }
-  const texts = new Map(
-    [...buildAnswerFiles(lab, answer)].map(([file, text]) => [`labs/${lab.folder}/${file}`, text]),
-  );
-  // Otherwise, running the command twice would make the answer the student's newest backup.
-  if ([...texts].every(([file, text]) => hasText(path.join(WORKSPACE, file), text))) {
-    console.log(`Your files already match answer ${answer.id}. Nothing was changed.`);
-    return 0;
-  }
+  const files = buildAnswerFiles(lab, answer);
+  const wanted = answer.part.independent ? renameHelpers(course, current, files) : files;
+  const plan = planFiles(course, current, wanted);
+  const progress = planAnswerProgress(lab, plan.incoming, answer);
   const args = `${nameAnswer(lab, answer)} -- --answer`;
-  if (!isConfirmed) return askToConfirm(texts.keys(), `those of answer ${answer.id}`, args);
-  sayDone(replaceFiles(texts));
-  return 0;
+  return { course, current, plan, progress, source: `answer ${answer.id}`, args };
 }
 
-/** `npm run reset lab1 [-- --yes]` backs up the student's files and restores the skeletons. */
+/** `npm run reset lab1` restores the skeletons of a lab or a part. */
+function planSkeletons(
+  target: GradeTarget,
+  course: CourseTexts,
+  current: ProgramFiles,
+): Replacement {
+  const { lab, part, step } = target;
+  const name = lab.id + (part?.id.toLowerCase() ?? '');
+  const files = studentFiles(target);
+  if (step)
+    throw new UsageError(
+      `Step ${step} has no file of its own. npm run reset ${name} resets all of part ` +
+        `${part?.id}: ${files.join(', ')}.`,
+    );
+  const lost = files.filter((file) => findSkeleton(file) === undefined);
+  if (lost.length > 0) throw new UsageError(`${describeLoss(lost)} Nothing was changed.`);
+  const skeletons = new Map(files.map((file) => [path.basename(file), findSkeleton(file) ?? '']));
+  const plan = planFiles(course, current, skeletons);
+  const progress = planSkeletonProgress(lab, plan.incoming);
+  return { course, current, plan, progress, source: 'the skeletons', args: `${name} --` };
+}
+
+/** `npm run reset lab1 -- --restore NAME` puts back the files of a backup. */
+function planRestore(
+  { lab, part }: GradeTarget,
+  course: CourseTexts,
+  current: ProgramFiles,
+  typed: string,
+): Replacement {
+  const backups = listBackups(lab);
+  const name = path.win32.basename(typed); // Accept the folder's path too, with either slash.
+  const backup = backups.find(({ folder }) => path.basename(folder) === name);
+  if (!backup) {
+    const commands = backups.map((other) => `\n  npm run reset ${formatRestoreArgs(lab, other)}`);
+    const others = backups.length > 0 ? ` Its backups, newest first:${commands.join('')}` : '';
+    throw new UsageError(`${lab.id} has no backup named ${name}.${others}`);
+  }
+  const args = formatRestoreArgs(lab, backup);
+  if (part) throw new UsageError(`A backup is restored as a whole. Run: npm run reset ${args}`);
+  const plan = planFiles(course, current, backup.files);
+  const progress = planRestoredProgress(lab, plan, backup.folder);
+  return { course, current, plan, progress, source: `backup ${name}`, args, backup };
+}
+
 export async function resetCommand({ words, flags }: CommandLine<'reset'>): Promise<number> {
   if (flags.given) return restoreGivenFiles(words);
   const target = readTarget('reset', words);
-  if (flags.answer) return resetToAnswer(target, flags.yes ?? false);
-  const files = studentFiles(target);
-  if (target.step) {
-    const { lab, part } = target;
-    const whole = lab.id + part?.id.toLowerCase();
-    throw new UsageError(
-      `Step ${target.step} has no file of its own. npm run reset ${whole} resets all of part ` +
-        `${part?.id}: ${files.join(', ')}.`,
-    );
-  }
-  if (!flags.yes) return askToConfirm(files, 'their skeletons', `${words[0]} --`);
-  const lost = files.filter((file) => findSkeleton(file) === undefined);
-  if (lost.length > 0) throw new UsageError(`${describeLoss(lost)} Nothing was changed.`);
-  sayDone(replaceFiles(new Map(files.map((file) => [file, findSkeleton(file)]))));
+  const course = new CourseTexts(target.lab);
+  const current = readLabFiles(target.lab, WORKSPACE);
+  const replacement =
+    flags.restore === undefined
+      ? (flags.answer ? planAnswer : planSkeletons)(target, course, current)
+      : planRestore(target, course, current, flags.restore);
+  await replaceProgram(replacement, flags.yes ?? false);
   return 0;
 }

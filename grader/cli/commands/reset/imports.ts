@@ -1,0 +1,61 @@
+/** Follows and rewrites the relative imports among a lab's files, which need not compile. */
+import { posix } from 'node:path';
+import type { ProgramFiles } from '../../../engine/answers/answers.ts';
+
+/** Captures the list of names, if any, and the path without its extension. */
+const IMPORT =
+  /((?:(?:\btype\s*)?\{[^{}]*\}\s*)?\b(?:from|import)\s*['"])(\.\.?\/[^'"\n]*?)(?=(?:\.[jt]s)?['"])/g;
+
+const toStem = (file: string): string => file.replace(/\.[jt]s$/, '');
+const resolveStem = (importer: string, specifier: string): string =>
+  posix.join(posix.dirname(importer), specifier);
+
+/** `names` are the values that are imported by name. */
+export type Import = { readonly file: string; readonly names: readonly string[] };
+
+function listValueNames(clause: string): string[] {
+  const [, list = ''] = /^\{([^]*)\}/.exec(clause.replaceAll(/\/\/.*|\/\*[^]*?\*\//g, '')) ?? [];
+  return list.split(',').flatMap((item) => /^\s*(?!type\s)([\w$]+)/.exec(item)?.[1] ?? []);
+}
+
+export const listImports = (files: ProgramFiles, importer: string): Import[] =>
+  [...(files.get(importer) ?? '').matchAll(IMPORT)].flatMap(([, clause = '', specifier = '']) => {
+    const stem = resolveStem(importer, specifier);
+    const file = [stem, `${stem}.ts`, `${stem}.js`, `${stem}/index.ts`].find((name) =>
+      files.has(name),
+    );
+    return file === undefined ? [] : { file, names: listValueNames(clause) };
+  });
+
+export const exportsName = (text: string, name: string): boolean =>
+  [...text.matchAll(/^\s*export\b([^;=(]*)/gm)].some(
+    ([, head = '']) => /^\s*\*/.test(head) || head.split(/[^\w$]+/).includes(name),
+  );
+
+/** Returns the roots that exist, and every file that they import, directly or indirectly. */
+export function findUsedFiles(files: ProgramFiles, roots: Iterable<string>): Set<string> {
+  const used = new Set([...roots].filter((root) => files.has(root)));
+  for (const importer of used) for (const { file } of listImports(files, importer)) used.add(file);
+  return used;
+}
+
+/** Turns `paxos.ts` into `paxos-2.ts`. The first file of a name has no number. */
+export const addNumber = (file: string, number: number): string =>
+  number === 1 ? file : file.replace(/(?=\.\w+$)/, `-${number}`);
+
+/** The inverse of `addNumber`. */
+export const removeNumber = (file: string): string => file.replace(/-\d+(?=(\.\w+)?$)/, '');
+
+export const removeImportNumbers = (text: string): string =>
+  text.replaceAll(
+    IMPORT,
+    (_, clause: string, specifier: string) => clause + removeNumber(specifier),
+  );
+
+/** Makes `importer`, whose contents are `text`, import `to` instead of `from` in the same folder. */
+export const redirectImports = (text: string, importer: string, from: string, to: string): string =>
+  text.replaceAll(IMPORT, (whole, clause: string, specifier: string) =>
+    resolveStem(importer, specifier) === toStem(from)
+      ? clause + specifier.replace(/[^/]*$/, () => posix.basename(toStem(to)))
+      : whole,
+  );

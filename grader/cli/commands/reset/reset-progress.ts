@@ -1,0 +1,146 @@
+/** Makes the progress records describe the code that a reset puts in place. */
+import { createHash } from 'node:crypto';
+import path from 'node:path';
+import * as z from 'zod';
+import type { Answer, ProgramFiles } from '../../../engine/answers/answers.ts';
+import { findSkeleton } from '../../../engine/loader/skeletons.ts';
+import { readClaimRecord, saveClaims } from '../../../engine/saved/claim-record.ts';
+import {
+  markReportOutdated,
+  readBestScore,
+  writeAtomically,
+} from '../../../engine/saved/grade-reports.ts';
+import { readScenarioRecord, recordScenarios } from '../../../engine/saved/scenario-record.ts';
+import { readStepRecord, saveStepStates } from '../../../engine/saved/step-record.ts';
+import { parseStoredJson, readStored } from '../../../engine/saved/stored-file.ts';
+import { readSuite } from '../../../engine/suites/suite.ts';
+import type { Lab, Part } from '../../../kit/manifest.ts';
+import { resolveAssignment } from '../../args/assignment.ts';
+
+const SavedProgress = z.object({
+  /** A hash of each part's files, by part ID. */
+  hashes: z.record(z.string(), z.string()),
+  steps: z.record(z.string(), z.enum(['complete', 'broken'])),
+  scenarios: z.array(
+    z.object({ id: z.string(), verdict: z.string(), score: z.number(), points: z.number() }),
+  ),
+  claims: z.record(z.string(), z.boolean()),
+});
+type SavedProgress = z.infer<typeof SavedProgress>;
+
+/** The records for the steps whose code is replaced. Such a step is undone unless it's in `steps`. */
+export type NewProgress = Pick<SavedProgress, 'steps' | 'claims'> & {
+  readonly replacedSteps: readonly string[];
+  /** The results that this code had. Without them, a step that stays done keeps its passes. */
+  readonly scenarios?: SavedProgress['scenarios'];
+};
+
+const progressFile = (backup: string): string => path.join(backup, '.progress.json');
+
+const hashPart = (part: Part, files: ProgramFiles): string =>
+  createHash('sha256')
+    .update(JSON.stringify(part.files.map((file) => files.get(file))))
+    .digest('hex');
+
+/** Saves the lab's records in a backup, so that restoring it needs no regrading. */
+export function saveProgress(lab: Lab, files: ProgramFiles, backup: string): void {
+  writeAtomically(progressFile(backup), {
+    version: 1,
+    hashes: Object.fromEntries(lab.parts.map((part) => [part.id, hashPart(part, files)])),
+    steps: Object.fromEntries(readStepRecord(lab.id)),
+    scenarios: [...readScenarioRecord(lab).values()],
+    claims: Object.fromEntries(readClaimRecord(lab)),
+  });
+}
+
+/** Lists the steps that are written in these files: where its `todo` is, or else its part's. */
+const listStepsIn = (lab: Lab, files: ProgramFiles): string[] =>
+  lab.parts.flatMap((part) =>
+    part.steps.flatMap(({ id }) => {
+      const withTodo = part.files.filter((file) =>
+        findSkeleton(`labs/${lab.folder}/${file}`)?.includes(`todo('${id}')`),
+      );
+      return (withTodo.length > 0 ? withTodo : part.files).some((file) => files.has(file))
+        ? id
+        : [];
+    }),
+  );
+
+/** Lists the keys in the claim record of the faults that these steps test. */
+const listClaimKeys = (lab: Lab, steps: readonly string[]): string[] =>
+  lab.parts.flatMap((part) =>
+    part.steps
+      .filter(({ id }) => steps.includes(id))
+      .flatMap(({ claims = [] }) => claims.map((fault) => `${part.id} ${fault}`)),
+  );
+
+export function planSkeletonProgress(lab: Lab, incoming: ProgramFiles): NewProgress {
+  const replacedSteps = listStepsIn(lab, incoming);
+  const known = readClaimRecord(lab);
+  const keys = listClaimKeys(lab, replacedSteps).filter((key) => known.has(key));
+  return { replacedSteps, steps: {}, claims: Object.fromEntries(keys.map((key) => [key, false])) };
+}
+
+/** An answer's steps count as done, but earn points only when they are graded. */
+export function planAnswerProgress(lab: Lab, incoming: ProgramFiles, answer: Answer): NewProgress {
+  const replacedSteps = listStepsIn(lab, incoming);
+  const done = replacedSteps.slice(0, replacedSteps.indexOf(answer.steps.at(-1) ?? '') + 1);
+  return {
+    replacedSteps,
+    steps: Object.fromEntries(done.map((id) => [id, 'complete'] as const)),
+    claims: Object.fromEntries(listClaimKeys(lab, done).map((key) => [key, true])),
+  };
+}
+
+/** A part gets its saved records back if all of its files are as they were. */
+export function planRestoredProgress(
+  lab: Lab,
+  { incoming, next }: { readonly incoming: ProgramFiles; readonly next: ProgramFiles },
+  backup: string,
+): NewProgress {
+  const format = { what: 'a progress record', version: 1, schema: SavedProgress } as const;
+  const saved = readStored(progressFile(backup), (text) =>
+    parseStoredJson(text, { ...format, matches: () => true }),
+  );
+  const replacedSteps = listStepsIn(lab, incoming);
+  const same = lab.parts.filter((part) => saved?.hashes[part.id] === hashPart(part, next));
+  const restored = replacedSteps.filter((step) => same.some(({ id }) => step.startsWith(id)));
+  const known = readClaimRecord(lab);
+  // A claim can't be erased from the record, and only an unclaimed fault is ever reported.
+  const keys = listClaimKeys(lab, replacedSteps).filter((key) => known.has(key));
+  return {
+    replacedSteps,
+    steps: Object.fromEntries(
+      Object.entries(saved?.steps ?? {}).filter(([step]) => restored.includes(step)),
+    ),
+    scenarios: (saved?.scenarios ?? []).filter(({ id }) =>
+      same.some(({ scenarios }) => scenarios.includes(id)),
+    ),
+    claims: Object.fromEntries(keys.map((key) => [key, saved?.claims[key] ?? true])),
+  };
+}
+
+/** Takes away the results that belong to the replaced code. The best scores stay. */
+async function replaceResults(lab: Lab, progress: NewProgress): Promise<void> {
+  const record = readScenarioRecord(lab);
+  const names = [lab.id, ...lab.parts.map(({ id }) => lab.id + id)];
+  if (record.size === 0 && names.every((name) => readBestScore(name) === undefined)) return;
+  const { suite } = await resolveAssignment({ lab }, {});
+  const results = (suite?.entries ?? (await readSuite(lab))).flatMap(({ id, scenario }) => {
+    const [step = ''] = scenario.steps;
+    if (!progress.replacedSteps.includes(step)) return [];
+    const isDone = !progress.scenarios && progress.steps[step] === 'complete';
+    if (isDone && record.get(id)?.verdict === 'pass') return [];
+    const unstarted = { id, verdict: 'not-started', score: 0, points: scenario.points };
+    return progress.scenarios?.find((saved) => saved.id === id) ?? unstarted;
+  });
+  recordScenarios(lab, results);
+}
+
+export async function recordProgress(lab: Lab, progress: NewProgress): Promise<void> {
+  const { replacedSteps, steps, claims } = progress;
+  markReportOutdated(lab);
+  saveStepStates(lab.id, new Map(replacedSteps.map((id) => [id, steps[id]])));
+  saveClaims(lab, new Map(Object.entries(claims)));
+  await replaceResults(lab, progress);
+}
