@@ -188,7 +188,7 @@ export const STUDENT_COMMANDS = {
       ['-- --given', 'restore modified given files'],
     ],
     flags: {
-      yes: { description: 'replace your files with the original skeletons' },
+      yes: { description: 'replace the files instead of only listing them' },
       given: { description: 'restore given files instead, leaving your own files alone' },
       answer: { description: "use a step's worked answer instead of the skeletons" },
       restore: {

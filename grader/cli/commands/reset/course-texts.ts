@@ -9,7 +9,7 @@ import { isOriginalText } from '../../../engine/loader/skeletons.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { removeImportNumbers, removeNumber } from './imports.ts';
 
-/** Tells a student's own work from a lab's skeletons and answers. Files are named within the lab. */
+/** Tells a student's own work from the skeletons and answers. Paths are relative to the lab. */
 export class CourseTexts {
   readonly lab: Lab;
   readonly answers: readonly Answer[] = [];

@@ -2,9 +2,11 @@
 import { posix } from 'node:path';
 import type { ProgramFiles } from '../../../engine/answers/answers.ts';
 
-/** Captures the list of names, if any, and the path without its extension. */
-const IMPORT =
-  /((?:(?:\btype\s*)?\{[^{}]*\}\s*)?\b(?:from|import)\s*['"])(\.\.?\/[^'"\n]*?)(?=(?:\.[jt]s)?['"])/g;
+const NAME_LIST = /(?:\btype\s*)?\{[^{}]*\}\s*/.source;
+const KEYWORD = /\b(?:from|import)\s*['"]/.source;
+const RELATIVE_PATH = /(\.\.?\/[^'"\n]*?)(?=(?:\.[jt]s)?['"])/.source;
+/** Captures an import up to its path, and then the path without its extension. */
+const IMPORT = new RegExp(`((?:${NAME_LIST})?${KEYWORD})${RELATIVE_PATH}`, 'g');
 
 const toStem = (file: string): string => file.replace(/\.[jt]s$/, '');
 const resolveStem = (importer: string, specifier: string): string =>
@@ -52,7 +54,7 @@ export const removeImportNumbers = (text: string): string =>
     (_, clause: string, specifier: string) => clause + removeNumber(specifier),
   );
 
-/** Makes `importer`, whose contents are `text`, import `to` instead of `from` in the same folder. */
+/** Makes the `text` of `importer` import `to` instead of `from`, which is in the same folder. */
 export const redirectImports = (text: string, importer: string, from: string, to: string): string =>
   text.replaceAll(IMPORT, (whole, clause: string, specifier: string) =>
     resolveStem(importer, specifier) === toStem(from)

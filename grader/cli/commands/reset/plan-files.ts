@@ -70,7 +70,7 @@ function listBrokenImports(
   const isChanged = (file: string): boolean => {
     const [old, text] = [current.get(file) ?? '', incoming.get(file)];
     if (text === undefined || text === old) return false;
-    // A skeleton has nothing to lose, and a later answer's file can do all that an earlier one's can.
+    // A skeleton has nothing to lose, and a later answer's file can stand in for an earlier one.
     const version = course.findVersion(file, old) ?? Infinity;
     return version > 0 && version >= (course.findVersion(file, text) ?? 0);
   };

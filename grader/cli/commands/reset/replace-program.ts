@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { ProgramFiles } from '../../../engine/answers/answers.ts';
-import { displayPath, WORKSPACE } from '../../../engine/paths.ts';
+import { displayPath } from '../../../engine/paths.ts';
 import { readStepRecord } from '../../../engine/saved/step-record.ts';
 import { describeWriteError } from '../../../engine/saved/write-errors.ts';
 import { detectStyle, wrapText } from '../../../formats/text/terminal-style.ts';
@@ -71,7 +71,8 @@ function describeChanges(replacement: Replacement, changed: string[], width: num
     });
   const lost = listLostSteps(replacement, changed);
   const isLater = !backup && Object.keys(progress.steps).length > 0;
-  const steps = `${isLater ? 'the later ' : ''}step${lost.length > 1 ? 's' : ''} ${joinNames(lost)}`;
+  const noun = lost.length > 1 ? 'steps' : 'step';
+  const steps = `${isLater ? 'the later ' : ''}${noun} ${joinNames(lost)}`;
   const cost = backup ? `This may undo ${steps}.` : `This undoes any work on ${steps}.`;
   return [
     `Resetting to ${source} changes these files:`,

@@ -8,6 +8,7 @@ import { readClaimRecord, saveClaims } from '../../../engine/saved/claim-record.
 import {
   markReportOutdated,
   readBestScore,
+  readLastReport,
   writeAtomically,
 } from '../../../engine/saved/grade-reports.ts';
 import { readScenarioRecord, recordScenarios } from '../../../engine/saved/scenario-record.ts';
@@ -15,6 +16,7 @@ import { readStepRecord, saveStepStates } from '../../../engine/saved/step-recor
 import { parseStoredJson, readStored } from '../../../engine/saved/stored-file.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
 import type { Lab, Part } from '../../../kit/manifest.ts';
+import { LABS } from '../../../labs/index.ts';
 import { resolveAssignment } from '../../args/assignment.ts';
 
 const SavedProgress = z.object({
@@ -28,7 +30,7 @@ const SavedProgress = z.object({
 });
 type SavedProgress = z.infer<typeof SavedProgress>;
 
-/** The records for the steps whose code is replaced. Such a step is undone unless it's in `steps`. */
+/** The new records of the replaced steps. Such a step is undone unless it's in `steps`. */
 export type NewProgress = Pick<SavedProgress, 'steps' | 'claims'> & {
   readonly replacedSteps: readonly string[];
   /** The results that this code had. Without them, a step that stays done keeps its passes. */
@@ -53,7 +55,7 @@ export function saveProgress(lab: Lab, files: ProgramFiles, backup: string): voi
   });
 }
 
-/** Lists the steps that are written in these files: where its `todo` is, or else its part's. */
+/** Lists the steps that have a `todo` in these files, or else whose part has one of them. */
 const listStepsIn = (lab: Lab, files: ProgramFiles): string[] =>
   lab.parts.flatMap((part) =>
     part.steps.flatMap(({ id }) => {
@@ -139,7 +141,9 @@ async function replaceResults(lab: Lab, progress: NewProgress): Promise<void> {
 
 export async function recordProgress(lab: Lab, progress: NewProgress): Promise<void> {
   const { replacedSteps, steps, claims } = progress;
-  markReportOutdated(lab);
+  // The later labs ran on this code too. The lab that is marked last becomes the current one.
+  const later = LABS.filter((other) => other.lower.includes(lab) && readLastReport(other));
+  for (const outdated of [...later, lab]) markReportOutdated(outdated);
   saveStepStates(lab.id, new Map(replacedSteps.map((id) => [id, steps[id]])));
   saveClaims(lab, new Map(Object.entries(claims)));
   await replaceResults(lab, progress);

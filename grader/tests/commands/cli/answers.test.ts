@@ -101,6 +101,23 @@ test('the last hint and a passing practice run name the answer', async () => {
   expect(await run('grade lab1a3', 1)).not.toContain('npm run solution');
 });
 
+test('progress and hints follow a reset, and come back with the files', async () => {
+  const readProgress = async () => /^Lab 1 .*\n[^]*?(?=^Lab 2)/m.exec(await run('progress'))?.[0];
+  course.write(CLIENT, `${answerClient}// Mine.\n`);
+  await run('grade lab1a', 1);
+  const before = await readProgress();
+  const preview = await run('reset lab1a1 --answer');
+  expect(preview).toMatch(/later steps A2, A3/);
+  await run(findCommand(preview, 'reset'));
+  expect(await run('hint')).toMatch(/since your last reset[^]*about step A2/);
+  expect(await readProgress()).toContain('A 1/5');
+  const restarted = await run('reset lab1 --yes');
+  expect(await readProgress()).toMatch(/ 0\/100 .* A · /);
+  await run(findCommand(restarted, 'reset'));
+  expect(before).toMatch(/ [1-9]\d*\/100 .* A 2\/5/);
+  expect(await readProgress()).toBe(before);
+});
+
 test('an independent part runs without the other parts, and leaves them alone', async () => {
   expect(await run('solution lab7c2')).toMatch(/^Answer C:/);
   await run('grade lab7c1 --seeds 1 --entry .grades/answers/lab7c');

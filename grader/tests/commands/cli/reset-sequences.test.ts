@@ -3,6 +3,7 @@
  * mark in a file, so a file is the student's own work exactly if it has a mark.
  * RESET_SEQUENCES=100 runs more sequences for each lab.
  */
+// oxlint-disable vitest/no-standalone-expect, vitest/expect-expect -- `Student` has the assertions
 import fs from 'node:fs';
 import path from 'node:path';
 import readline from 'node:readline';

@@ -17,6 +17,18 @@ test('reset restores the skeleton and backs up the old file', async () => {
   expect([code, course.read(file), readKept(out, file)]).toEqual([0, skeleton, 'mine']);
 });
 
+test('a backup that has no progress record is restored, and a wrong name lists it', async () => {
+  const [file, backup] = ['labs/lab6-gossip/merge.ts', '.grades/before-reset/old'];
+  fs.mkdirSync(course.path(`${backup}/labs/lab6-gossip`), { recursive: true });
+  course.write(`${backup}/${file}`, 'mine');
+  expect(await course.run(['reset', 'lab6', '--restore', 'odd', '--yes'])).toEqual({
+    code: 2,
+    out: expect.stringContaining('npm run reset lab6 -- --restore old\n'),
+  });
+  const { code } = await course.run(['reset', 'lab6', '--restore', backup, '--yes']);
+  expect([code, course.read(file)]).toEqual([0, 'mine']);
+});
+
 test('the suggested command restores edited, broken and deleted given files', async () => {
   const [changed, broken, deleted] = ['node.ts', 'types.ts', 'bank.ts'].map(
     (name) => `labs/lab1-rpc/${name}`,

@@ -53,6 +53,21 @@ test('flags that npm swallowed are detected, and the right command is suggested'
   `);
 });
 
+test.each([
+  ['reset', 'lab3b2 --answer', { npm_config_yes: 'true' }, 'lab3b2 -- --yes --answer'],
+  ['grade', 'lab1 3 --jobs 3', { npm_config_seed: 'true' }, 'lab1 -- --seed 3 --jobs 3'],
+  ['grade', '--jobs 2 lab1', { npm_config_seed: '2' }, '-- --seed 2 --jobs 2 lab1'],
+])('the flags that reached %s %s stay behind the --', (name, args, env, advice) => {
+  expect(said(() => readArgs(name, args.split(' '), env))).toContain(`npm run ${name} ${advice}\n`);
+});
+
+test('the suggested command keeps a path with a space in one piece', () => {
+  const env = { npm_config_out: 'a.csv' };
+  expect(said(() => readArgs('class', ['my class', 'lab1'], env, 'linux'))).toContain(
+    "npm run class 'my class' lab1 -- --out a.csv",
+  );
+});
+
 test('a `--verbose` that npm swallowed is detected too', () => {
   const env = { npm_config_loglevel: 'verbose' };
   expect(said(() => readArgs('grade', ['lab1a'], env))).toContain(
