@@ -24,27 +24,27 @@ function readText(file: string): string {
 }
 
 /** Reads the lab's program, without its given files. `root` is the workspace or a backup. */
-export function readLabFiles(lab: Lab, root: string): ProgramFiles {
+export function readLabFiles({ lab, programs }: CourseTexts, root: string): ProgramFiles {
   const folder = path.join(root, 'labs', lab.folder);
   const found = listProgramFiles(folder).map((file) =>
     path.relative(folder, file).replaceAll(path.sep, '/'),
   );
-  const written = listLabFiles(lab).written.filter((file) =>
-    fs.existsSync(path.join(folder, file)),
-  );
-  const names = [...written, ...found].filter((file) => !lab.given.includes(file));
+  // Ask for our own names too: one may be a folder, or on some systems a file such as `Log.ts`.
+  const ours = programs.flatMap((program) => [...program.keys()]);
+  const taken = [...new Set(ours)].filter((file) => fs.existsSync(path.join(folder, file)));
+  const names = [...taken, ...found].filter((file) => !lab.given.includes(file));
   return new Map(names.map((file) => [file, readText(path.join(folder, file))]));
 }
 
 export type Backup = { readonly folder: string; readonly files: ProgramFiles };
 
 /** Lists the backups that have files of this lab, newest first. */
-export function listBackups(lab: Lab): Backup[] {
+export function listBackups(course: CourseTexts): Backup[] {
   const isFolder = fs.existsSync(BACKUPS_FOLDER) && fs.statSync(BACKUPS_FOLDER).isDirectory();
   const names = isFolder ? fs.readdirSync(BACKUPS_FOLDER).toSorted().toReversed() : [];
   return names.flatMap((name) => {
     const folder = path.join(BACKUPS_FOLDER, name);
-    const files = [...readLabFiles(lab, folder)].filter(([, text]) => text !== UNREADABLE);
+    const files = [...readLabFiles(course, folder)].filter(([, text]) => text !== UNREADABLE);
     return files.length > 0 ? { folder, files: new Map(files) } : [];
   });
 }
@@ -68,7 +68,7 @@ export function describeWayBack(
   const located = new Set([...current.keys()].filter((file) => course.isOwn(current, file)));
   /** The version of each file that a command must leave in place. */
   const newer = new Map([...current].filter(([file]) => located.has(file)));
-  const backups = listBackups(lab).toSorted(
+  const backups = listBackups(course).toSorted(
     (a, b) => Number(b.folder === saved) - Number(a.folder === saved),
   );
   let hasOthers = false;

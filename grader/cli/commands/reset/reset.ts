@@ -118,7 +118,7 @@ function planRestore(
   current: ProgramFiles,
   typed: string,
 ): Replacement {
-  const backups = listBackups(lab);
+  const backups = listBackups(course);
   const name = path.win32.basename(typed); // Accept the folder's path too, with either slash.
   const backup = backups.find(({ folder }) => path.basename(folder) === name);
   if (!backup) {
@@ -137,7 +137,7 @@ export async function resetCommand({ words, flags }: CommandLine<'reset'>): Prom
   if (flags.given) return restoreGivenFiles(words);
   const target = readTarget('reset', words);
   const course = new CourseTexts(target.lab);
-  const current = readLabFiles(target.lab, WORKSPACE);
+  const current = readLabFiles(course, WORKSPACE);
   const replacement =
     flags.restore === undefined
       ? (flags.answer ? planAnswer : planSkeletons)(target, course, current)

@@ -29,6 +29,15 @@ test('a backup that has no progress record is restored, and a wrong name lists i
   expect([code, course.read(file)]).toEqual([0, 'mine']);
 });
 
+test("a folder that has the name of an answer's file is backed up", async () => {
+  const file = 'labs/lab1-rpc/retry-timeout.ts/notes.txt';
+  fs.mkdirSync(course.path('labs/lab1-rpc/retry-timeout.ts'));
+  course.write(file, 'mine');
+  const { out } = await course.run(['reset', 'lab1e3', '--answer', '--yes']);
+  expect(out).toMatch(/retry-timeout\.ts +replaced: has your own work/);
+  expect(readKept(out, file)).toBe('mine');
+});
+
 test('the suggested command restores edited, broken and deleted given files', async () => {
   const [changed, broken, deleted] = ['node.ts', 'types.ts', 'bank.ts'].map(
     (name) => `labs/lab1-rpc/${name}`,
