@@ -7,7 +7,7 @@ import { ANSWERS_FOLDER } from '../paths.ts';
 import { writeFileAtomic } from '../saved/write-file-atomic.ts';
 import { buildPrograms, readGivenFiles, type ProgramFiles } from './answers.ts';
 
-const hasText = (file: string, text: string): boolean =>
+export const hasText = (file: string, text: string): boolean =>
   fs.existsSync(file) &&
   fs.statSync(file).isFile() &&
   normalizeLineEnds(fs.readFileSync(file, 'utf8')) === normalizeLineEnds(text);
