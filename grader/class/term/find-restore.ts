@@ -22,6 +22,8 @@ export type Restore =
       readonly backup: string;
       /** False if typing the earlier grades could have produced the same table. */
       readonly isCertain: boolean;
+      /** Whether the table is neither the renamed backup nor an exact copy, so was edited. */
+      readonly isResaved: boolean;
       /** The ledger of the runs that are undone. */
       readonly undone: Ledger | undefined;
       /** The table's digest, if the backups of several different ledgers have that table. */
@@ -176,6 +178,7 @@ export function findRestore(
   const ledger = adopt(best.ledger);
   if (ledger && saved) keepUndoneScores(ledger, saved);
   if (ledger && saved && !isCertain) noteUncertainRestore(ledger, saved, distance);
-  const restore = { backup: backup.table, isCertain, undone: saved, sharedDigest };
+  const isResaved = !isCertain && digest !== digestOf(bytes);
+  const restore = { backup: backup.table, isCertain, isResaved, undone: saved, sharedDigest };
   return { ledger, restore: { kind: 'table', ...restore } };
 }

@@ -65,8 +65,13 @@ export function noteRemovedGrades(restored: Ledger, undone: Ledger): void {
  * Returns the removed grades that this run hasn't made up for, and forgets them all. A grade is
  * lost if the student now has none, or if its attempt is gone. The mistaken run's attempts are
  * meant to be gone, so any score in their cells will do.
+ * @param isResaved whether the instructor may have deleted the mistaken run's column by hand
  */
-export function takeLostGrades(ledger: Ledger, gradedItems: readonly string[]): RemovedGrade[] {
+export function takeLostGrades(
+  ledger: Ledger,
+  gradedItems: readonly string[],
+  isResaved: boolean,
+): RemovedGrade[] {
   const { removedGrades = [], students, entries, runCount } = ledger;
   ledger.removedGrades = undefined;
   if (removedGrades.length === 0) return [];
@@ -77,7 +82,9 @@ export function takeLostGrades(ledger: Ledger, gradedItems: readonly string[]): 
     if (!run) return isPlaceholder(savedRow[columnKey] ?? '');
     const entry = attempts.get(run.attempt ?? '');
     // If this run had the attempt, it has already explained any missing grade.
-    if (entry?.lastRun === runCount && gradedItems.includes(run.gradeItem)) return false;
+    const isRegraded = entry?.lastRun === runCount;
+    if (isRegraded && gradedItems.includes(run.gradeItem)) return false;
+    if (isRegraded && run.isMistake && isResaved) return false;
     const scored = grades.filter(({ score }) => score !== undefined);
     if (run.isMistake && columnKey && scored.some((grade) => grade.columnKey === columnKey))
       return false;
