@@ -6,7 +6,10 @@ import { ANSWER_ASSETS } from './answers/answer-scripts.ts';
 import { sourcePageName } from './links.ts';
 
 /** The page of the exam's answers, in a site that lists it and in one that only links to it. */
-export const EXAM_ANSWER_PAGES = ['exam-answers.html', sourcePageName(EXAM_ANSWERS)];
+export const EXAM_ANSWER_PAGES = [
+  `${path.basename(EXAM_ANSWERS, '.md')}.html`,
+  sourcePageName(EXAM_ANSWERS),
+];
 
 /** The names that the site generates for such files, by folder. */
 const GENERATED: Readonly<Record<string, RegExp>> = {
