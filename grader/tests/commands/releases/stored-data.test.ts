@@ -239,7 +239,8 @@ describe.each(listReleases().filter(isTestedRelease))('%s: stored data', (releas
       const { code: first, stdout: out, stderr: error } = await clone.type(withoutSuite);
       expect([first, readTables()], out + error).toEqual([isSince150 ? 0 : 2, before]);
       if (!isSince150) expect(error).toContain('--suites');
-      for (const line of [...SUITE_TERMS, withoutSuite]) {
+      // An older ledger learns the suite from these runs, and then needs no flag either.
+      for (const line of isSince150 ? SUITE_TERMS : [...SUITE_TERMS, withoutSuite]) {
         const { code, stdout, stderr } = await clone.type(line);
         expect([code, readTables()], stdout + stderr).toEqual([0, before]);
       }

@@ -23,7 +23,7 @@ const { version } = JSON.parse(today.read('package.json') ?? '') as { version: s
 function expectUpdate(student: Folder, total = 100): void {
   const work = Object.fromEntries(WRITTEN.map((file) => [file, student.read(file)]));
   const before = JSON.parse(student.read('.grades/lab1.json') ?? '') as GradeReport;
-  const choices = readWorkspaceRecord(student.top)?.choices;
+  const { choices, files = {} } = readWorkspaceRecord(student.top) ?? {};
   const stamps = student.read('.grades/stamps.txt');
   expect(before.score).toBe(25);
 
@@ -32,7 +32,8 @@ function expectUpdate(student: Folder, total = 100): void {
   expect(student.readAll()).toMatchObject(work);
   expect(readWorkspaceRecord(student.top)?.choices).toEqual(choices);
   const figure = 'notes/figures/lab1-system.svg';
-  expect(student.read(figure)).toContain('<svg');
+  // A recording omits the notes, so the update adds the figure only if the release didn't have it.
+  if (!(figure in files)) expect(student.read(figure)).toContain('<svg');
   expect(type(student, 'progress').out).toMatch(new RegExp(`Lab 1 .* 25/${total}`));
   const graded = type(student, 'grade', 'lab1a', '--json', '--jobs', '1');
   expect(JSON.parse(graded.out)).toMatchObject({ course: version, score: before.score });

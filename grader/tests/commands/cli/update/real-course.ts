@@ -20,7 +20,7 @@ export function type(folder: Folder, ...args: readonly string[]) {
   const start = folder.read('.course/start.mjs') ? '.course/start.mjs' : 'grader/start.mjs';
   const { status, stdout, stderr } = spawnSync(process.execPath, [start, ...args], {
     cwd: folder.top,
-    env: { ...process.env, INIT_CWD: folder.top, NO_COLOR: '1', npm_config_prefer_offline: 'true' },
+    env: { ...process.env, INIT_CWD: folder.top, NO_COLOR: '1' },
     encoding: 'utf8',
   });
   return { code: status, out: stderr + stdout };
