@@ -187,11 +187,11 @@ describe.each(listReleases().filter(isTestedRelease))('%s: stored data', (releas
       const readAll = () => ['stamps', 'claims'].map((one) => clone.read(`.grades/${one}.txt`));
       const [stamps = '', claims] = readAll();
       expect(claims).toContain('lab7 A loss claimed');
-      await clone.grade('lab7a');
+      await clone.grade('7a-loss');
       const [newStamps = '', newClaims] = readAll();
       expect([newStamps.slice(0, stamps.length), newClaims]).toEqual([stamps, claims]);
       expect(stamps).not.toContain(
-        /^lab7 7a-quiet .*/m.exec(newStamps.slice(stamps.length))?.[0] ?? '?',
+        /^lab7 7a-loss .*/m.exec(newStamps.slice(stamps.length))?.[0] ?? '?',
       );
     },
   );
