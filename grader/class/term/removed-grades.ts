@@ -61,6 +61,12 @@ export function noteRemovedGrades(restored: Ledger, undone: Ledger): void {
   restored.removedGrades = grades.filter((grade) => !kept.has(identifyGrade(grade)));
 }
 
+export type MissingGrades = {
+  readonly lost: readonly RemovedGrade[];
+  /** Gone from their column, perhaps on purpose, and graded for a different one by this run. */
+  readonly moved: readonly RemovedGrade[];
+};
+
 /**
  * Returns the removed grades that this run hasn't made up for, and forgets them all. A grade is
  * lost if the student now has none, or if its attempt is gone. The mistaken run's attempts are
@@ -71,20 +77,19 @@ export function takeLostGrades(
   ledger: Ledger,
   gradedItems: readonly string[],
   isResaved: boolean,
-): RemovedGrade[] {
+): MissingGrades {
   const { removedGrades = [], students, entries, runCount } = ledger;
   ledger.removedGrades = undefined;
-  if (removedGrades.length === 0) return [];
+  if (removedGrades.length === 0) return { lost: [], moved: [] };
   const records = new Map(students.map((record) => [record.id, record]));
   const attempts = new Map(entries.map((entry) => [identifyAttempt(entry), entry]));
-  return removedGrades.filter(({ id, columnKey, run }) => {
+  const isRegraded = (attempt = ''): boolean => attempts.get(attempt)?.lastRun === runCount;
+  const missing = removedGrades.filter(({ id, columnKey, run }) => {
     const { grades = [], savedRow = {} } = records.get(id) ?? {};
     if (!run) return isPlaceholder(savedRow[columnKey] ?? '');
     const entry = attempts.get(run.attempt ?? '');
     // If this run had the attempt, it has already explained any missing grade.
-    const isRegraded = entry?.lastRun === runCount;
-    if (isRegraded && gradedItems.includes(run.gradeItem)) return false;
-    if (isRegraded && run.isMistake && isResaved) return false;
+    if (isRegraded(run.attempt) && gradedItems.includes(run.gradeItem)) return false;
     const scored = grades.filter(({ score }) => score !== undefined);
     if (run.isMistake && columnKey && scored.some((grade) => grade.columnKey === columnKey))
       return false;
@@ -92,4 +97,7 @@ export function takeLostGrades(
     if (isGone && !run.isMistake) return true;
     return !scored.some(({ gradeItem, lab }) => gradeItem === run.gradeItem && lab === run.lab);
   });
+  const isMoved = ({ run }: RemovedGrade): boolean =>
+    isResaved && run?.isMistake === true && isRegraded(run.attempt);
+  return { lost: missing.filter((grade) => !isMoved(grade)), moved: missing.filter(isMoved) };
 }

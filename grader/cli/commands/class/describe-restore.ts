@@ -5,6 +5,7 @@ import { formatCount } from '../../../formats/text/format-count.ts';
 import { listBackups, nameUndone } from '../../../class/term/backups.ts';
 import { parseLedger } from '../../../class/term/ledger-file.ts';
 import type { RemovedGrade } from '../../../class/term/ledger.ts';
+import type { MissingGrades } from '../../../class/term/removed-grades.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { showKey } from '../../../class/tables/cells.ts';
 import { groupBy } from '../../../engine/base/group-by.ts';
@@ -41,21 +42,29 @@ export function describeRestore({ restore, files }: GradingSession): string[] {
   ];
 }
 
-/** Lists the runs and edits to repeat, because their grades were lost in a restore. */
-export function describeLostGrades(lost: readonly RemovedGrade[], table: string): string[] {
-  if (lost.length === 0) return [];
-  const bySource = groupBy(lost, ({ columnKey, run }) => {
+function listBySource(grades: readonly RemovedGrade[], table: string, mark: string): string[] {
+  const bySource = groupBy(grades, ({ columnKey, run }) => {
     const column = columnKey && ` in ${quote(showKey(columnKey))}`;
     if (!run) return `your edits${column}`;
     const source = run.attempt ? showDownload(table, run.downloadPath) : 'the decisions file';
     return `${source}, graded for ${run.target}${column}`;
   });
-  return [
+  return [...bySource].map(([source, group]) => `  ${mark} ${source}: ${listLabels(group)}`);
+}
+
+/** Lists the runs and edits to repeat, because their grades were lost in a restore. */
+export function describeLostGrades({ lost, moved }: MissingGrades, table: string): string[] {
+  const lostLines = [
     'The restore removed these grades. Before you import, repeat each run or edit that was right:',
-    ...[...bySource].map(([source, grades]) => `  ? ${source}: ${listLabels(grades)}`),
+    ...listBySource(lost, table, '?'),
     "  Repeat a run with its original flags. Don't type its scores, which would make them manual " +
       'grades.',
   ];
+  const movedLines = [
+    "The table no longer has these grades. If you didn't mean to remove them, repeat their run:",
+    ...listBySource(moved, table, '!'),
+  ];
+  return [...(moved.length > 0 ? movedLines : []), ...(lost.length > 0 ? lostLines : [])];
 }
 
 /** Asks about a restore that can't be told from an edit, or from a different restore. */
