@@ -77,6 +77,8 @@ export type MissingStep = {
   readonly lab: Lab;
   readonly step: string;
   readonly place?: SourceLocation;
+  /** Whether only a trial run shows that the step is missing, so that it may be a bug instead. */
+  readonly isUnmarked?: boolean;
 };
 
 /** Finds a dependency's unimplemented steps by searching the bundled code, without running it. */
@@ -133,8 +135,9 @@ export function describeMissingSteps(
     const labName = formatLabNames([missing.lab.id]);
     const where = missing.place ? ` (${missing.place.file}:${missing.place.line})` : '';
     const partNames = `part${ids.length === 1 ? '' : 's'} ${joinNames(ids)}`;
+    const state = missing.isUnmarked ? 'missing or incomplete' : `not written yet${where}`;
     return (
-      `Step ${missing.step} of your ${labName} is not written yet${where}, ` +
+      `Step ${missing.step} of your ${labName} is ${state}, ` +
       `so ${partNames} ran on the reference ${labName}.`
     );
   });

@@ -2,6 +2,7 @@
  * Finds the unwritten steps of a dependency that no `todo` call in the bundle gives away. The
  * skeleton marks some steps only with a comment, or with a `todo` in a helper that nothing calls
  * yet. Finished programs often have such leftovers too, so a trial run must confirm each one.
+ * Students also delete these marks, so the trial covers every step up to the last marked one.
  */
 import type { Lab } from '../../kit/manifest.ts';
 import { GraderFault } from '../faults/grader-fault.ts';
@@ -22,26 +23,37 @@ const listMarkedSteps = (lab: Lab, { files }: StudentSource): MissingStep[] =>
     });
   });
 
+/** Lists the steps that may be unwritten: every step up to the last marked one that is needed. */
+function listDoubtfulSteps({ parts }: Lab, lab: Lab, source: StudentSource): MissingStep[] {
+  const marked = listMarkedSteps(lab, source).filter((mark) =>
+    parts.some((part) => findNeededSteps(part, [mark]).length > 0),
+  );
+  return lab.parts
+    .flatMap(({ steps }) => steps)
+    .filter(({ id }) => marked.some(({ step }) => step >= id))
+    .map(({ id }) => marked.find(({ step }) => step === id) ?? { lab, step: id, isUnmarked: true });
+}
+
 /**
- * Skips the trial if the parts that need the marked steps already need a step in `missing`.
+ * Skips the trial if the parts that need the doubtful steps already need a step in `missing`.
  * @param bundleAlone bundles the dependency as a program of its own
  */
 export async function tryMarkedSteps(
-  { parts }: Lab,
+  top: Lab,
   dependency: Lab,
   source: StudentSource,
   missing: readonly MissingStep[],
   bundleAlone: () => Promise<SubmissionBundle>,
   runner: TaskRunner,
 ): Promise<MissingStep[]> {
-  const marked = listMarkedSteps(dependency, source).filter((candidate) =>
-    parts.some((part) => findNeededSteps(part, [...missing, candidate]).includes(candidate)),
+  const doubtful = listDoubtfulSteps(top, dependency, source).filter((candidate) =>
+    top.parts.some((part) => findNeededSteps(part, [...missing, candidate]).includes(candidate)),
   );
-  if (marked.length === 0) return [];
+  if (doubtful.length === 0) return [];
   const outcome = await runner.run(await bundleAlone(), { type: 'trial', lab: dependency.id });
   if (outcome.kind === 'broken')
     throw new GraderFault(`Can't check the steps of ${dependency.id}: ${outcome.error}`);
   // If the program hangs or throws instead, the scenarios will report that.
   const lacking = outcome.kind === 'result' ? outcome.result.todoSteps : [];
-  return lacking.flatMap((id) => marked.find(({ step }) => step === id) ?? []);
+  return lacking.flatMap((id) => doubtful.find(({ step }) => step === id) ?? []);
 }

@@ -38,10 +38,10 @@ class Cluster {
   }
 
   /** Returns the server that accepted the command, if any did. */
-  async propose(command: string): Promise<NodeId | undefined> {
+  async propose(command: string, servers = SERVERS): Promise<NodeId | undefined> {
     for (let waited = 0; waited < PATIENCE; waited += 100) {
       await this.#world.sleep(100);
-      for (const id of SERVERS) if (await this.#world.invoke(id, 'propose', command)) return id;
+      for (const id of servers) if (await this.#world.invoke(id, 'propose', command)) return id;
     }
     return undefined;
   }
@@ -52,6 +52,20 @@ class Cluster {
 
   waitUntilApplied(id: NodeId, command: string): Promise<boolean> {
     return this.#world.until(() => this.hasApplied(id, command), PATIENCE);
+  }
+
+  /** Replaces a leader, and checks whether it leads on when only replies can tell it so. */
+  async ignoresNewerReplies(leader: NodeId): Promise<boolean> {
+    const world = this.#world;
+    const toLeader = world.intervene({ kind: 'block' }, { to: leader, kind: 'rpc' });
+    const fromLeader = world.intervene({ kind: 'block' }, { from: leader });
+    const others = SERVERS.filter((id) => id !== leader);
+    const successor = await this.propose('third', others);
+    fromLeader.lift();
+    await world.sleep(PATIENCE);
+    const { isLeader } = await this.readStatus(leader);
+    toLeader.lift();
+    return successor !== undefined && isLeader;
   }
 
   /** Restarts the running servers, once their saves are durable, and starts the others. */
@@ -87,6 +101,7 @@ export const tryRaftSteps: StepTrial = async (world, program, reportLack) => {
   await cluster.waitUntilApplied(follower, 'second');
   if (!cluster.hasApplied(next, 'first')) return reportLack('C1');
   if (rejections >= BACKLOG) return reportLack('B4');
+  if (await cluster.ignoresNewerReplies(next)) return reportLack('A3');
 
   for (const id of SERVERS) await world.invoke(id, 'snapshot');
   await cluster.restart();

@@ -1,4 +1,4 @@
-/** Labs 4 and 5 use the reference for a step that only a comment or an unused `todo` marks. */
+/** Labs 4 and 5 use the reference for a step that no `todo` gives away. */
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { buildProgramAfter } from '../../../engine/answers/answers.ts';
@@ -24,7 +24,7 @@ async function listMissingSteps(labId: string): Promise<string[]> {
   writeAnswer('lab5', 'A1');
   const entry = path.join(root, top.folder, 'index.ts');
   const submission = await openSubmission(top, entry, undefined, workers);
-  return submission.describeSubstitutions(top.parts).map((text) => text.split(' is not')[0]);
+  return submission.describeSubstitutions(top.parts).map((text) => text.split(/ is not|, so/)[0]);
 }
 
 test.each([
@@ -37,8 +37,32 @@ test.each([
   expect(await listMissingSteps(labId)).toEqual(missing);
 });
 
+const removeMarks = (text: string): string => text.replaceAll(/^.*\/\/ TODO.*\n/gm, '');
+
+test('a skipped A3 is noticed', async () => {
+  const skip = (text: string) => text.replaceAll('this.observeTerm(reply.term);', '// TODO A3');
+  writeAnswer('lab3', 'D3', skip);
+  writeAnswer('lab4', 'C3');
+  expect(await listMissingSteps('lab4')).toEqual(['Step A3 of your Lab 3']);
+});
+
+test("an unfinished lab's missing step is noticed without its mark", async () => {
+  writeAnswer('lab3', 'B4', removeMarks);
+  writeAnswer('lab4', 'B2', removeMarks);
+  const [raftStep] = await listMissingSteps('lab4');
+  const [storeStep] = await listMissingSteps('lab5');
+  expect(raftStep).toBe('Step C1 of your Lab 3 is missing or incomplete');
+  expect(storeStep).toBe('Step B3 of your Lab 4 is missing or incomplete');
+});
+
+test("a finished lab's bug isn't taken for a missing step", async () => {
+  writeAnswer('lab3', 'D3', (text) => text.replaceAll('this.observeTerm(reply.term);', ''));
+  writeAnswer('lab4', 'C3');
+  expect(await listMissingSteps('lab5')).toEqual([]);
+});
+
 test('finished labs are used even if they have leftover marks', async () => {
-  const marks = ['A4', 'B3', 'B4', 'C1', 'D3'].map((step) => `// TODO ${step}\n`).join('');
+  const marks = ['A3', 'A4', 'B3', 'B4', 'C1', 'D3'].map((step) => `// TODO ${step}\n`).join('');
   writeAnswer('lab3', 'D3', (text) => text + marks);
   writeAnswer('lab4', 'C3', (text) => text + marks);
   expect(await listMissingSteps('lab5')).toEqual([]);
