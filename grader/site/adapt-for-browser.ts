@@ -1,12 +1,6 @@
-/** Turns the steps and terminal commands in notes and assignments into links to site pages. */
+/** Turns the terminal commands in notes and assignments into links to site pages. */
 import type { SitePage } from './course.ts';
-import {
-  copyToken,
-  createRawHtml,
-  editInlineTokens,
-  isInside,
-  replaceMatches,
-} from './edit-tokens.ts';
+import { copyToken, createRawHtml, editInlineTokens } from './edit-tokens.ts';
 import { linkGlossary } from './glossary-links.ts';
 import { html, type Html } from './html.ts';
 import type { Token } from './markdown.ts';
@@ -53,16 +47,6 @@ const findRules = (
   { pages }: LinkTargets,
 ): string | undefined =>
   command.startsWith('npm run explain') ? findLabPage(pages, lab?.id, 'rules')?.file : undefined;
-
-/** Links phrases such as "Now do A1" to their steps. */
-const linkSteps = (tokens: readonly Token[], { lab }: SitePage, { pages }: LinkTargets): Token[] =>
-  editInlineTokens(tokens, (word, before, text) => {
-    if (word.type !== 'text' || !isNowDo(text) || !isInside(before, 'strong')) return undefined;
-    return replaceMatches(word, /(Now do )?\b((step )?[A-Z]\d|part [A-Z])\b/g, (match) => {
-      const href = findStepUrl(pages, lab?.id, match.split(' ').at(-1) ?? '');
-      return href === undefined ? undefined : html`<a href="${href}">${match}</a>`;
-    });
-  });
 
 /**
  * Links inline commands to their equivalent pages. Labels a paragraph "needs a terminal" if one of
@@ -135,6 +119,6 @@ export function adaptForBrowser(
   page: SitePage,
   targets: LinkTargets,
 ): Token[] {
-  const linked = linkCommands(linkSteps(tokens, page, targets), page, targets);
+  const linked = linkCommands(tokens, page, targets);
   return linkGlossary(replaceBlocks(linked, targets), targets.pages);
 }

@@ -18,7 +18,7 @@ function listPreparations(words: readonly Token[], { pages, plays }: LinkTargets
     if (pages.some(({ file }) => file === `${note}.html`))
       return html`Read <a href="${note}.html${anchor}">${words[i + 1]?.content}</a> in note
         ${number}.`;
-    const play = findPlay(word.content.replaceAll(/\s+/g, ' ')) ?? '';
+    const play = findPlay(word.content.trim().replaceAll(/\s+/g, ' ')) ?? '';
     const href = plays.get(play);
     if (href === undefined) return [];
     const [, story] = play.split(' ');
@@ -32,7 +32,7 @@ function renderInstructions(
   { lab }: SitePage,
   targets: LinkTargets,
 ): Html {
-  const words = section.flatMap(({ children }) => children ?? []);
+  const words = section.flatMap((token) => token.children ?? token);
   const step = lab?.parts[0]?.steps[0]?.id ?? '';
   const example = targets.pages.find(({ kind }) => kind === 'example' && lab?.id === 'lab1');
   const items = [
@@ -63,7 +63,7 @@ export function addBrowserInstructions(
   const beside = tokens[title];
   if (!beside || !findLabPage(targets.pages, page.lab?.id, 'editor')) return tokens;
   const start = title + 2;
-  const end = tokens.findIndex((token, i) => i >= start && isHeading(token));
+  const end = tokens.findIndex((token, i) => i >= start && isHeading(token) && token.tag === 'h2');
   const instructions = renderInstructions(
     tokens.slice(start, end < 0 ? undefined : end),
     page,

@@ -8,7 +8,7 @@ import { renderLabCards } from './lab-cards.ts';
 import { DESCRIPTION, type PageBody } from './page-layout.ts';
 import { findUnfinishedLab, findStepToShow } from '../engine/grading/lab-status.ts';
 import type { Progress } from './progress.ts';
-import { findStepUrl } from './step-url.ts';
+import { findStartUrl, findStepUrl } from './step-url.ts';
 
 type CallToAction = {
   readonly href: string | undefined;
@@ -46,7 +46,7 @@ function chooseCallToAction({ labs, current }: Progress, pages: readonly SitePag
         text: `Start Lab ${editor.lab.id.slice(3)}`,
         remark: html`In this browser: no install, no account.`,
       }
-    : { href: '00-start-here.html', text: 'Start here', remark: html`You’ll need a terminal.` };
+    : { href: findStartUrl(pages), text: 'Start here', remark: html`You’ll need a terminal.` };
 }
 
 const MORE: readonly (readonly [file: string, text: string])[] = [
@@ -84,6 +84,7 @@ export async function renderFrontPage(
         ${levels[0]?.system === 'exampleBank' ? renderGame(levels[0]) : undefined}
         <p class="invitation"><a class="go" href="${href}">${text}</a> <small>${remark}</small></p>
         <p class="further">
+          <a href="${findStartUrl(pages)}">First ten minutes</a>
           <a href="00-start-here.html">Read the textbook</a>
           ${levels[0] && html`<a href="${GAME_PAGE}">Break it: all ${levels.length} levels</a>`}
         </p>

@@ -7,6 +7,12 @@ export const findLabPage = (
   kind: SitePage['kind'],
 ): SitePage | undefined => pages.find((page) => page.kind === kind && page.lab?.id === lab);
 
+/** Returns the URL where a newcomer starts: the opening section of the site's first lab. */
+export function findStartUrl(pages: readonly SitePage[]): string | undefined {
+  const assignment = pages.find(({ kind }) => kind === 'assignment');
+  return assignment && `${assignment.file}#first-ten-minutes`;
+}
+
 /**
  * Returns a step's URL in the editor or, if the site has no editors, in the assignment.
  * @param name a step such as `A1`, or a part such as `C` for that part's first step

@@ -10,13 +10,14 @@ import type { SiteLinks } from '../../links.ts';
 import { EDITOR_POLICY } from '../../page-layout.ts';
 import { renderMarkdown } from '../../render-markdown.ts';
 import { renderAllRules } from '../../rules-page.ts';
+import { leaveOutStepTasks } from '../../step-tasks.ts';
 import { nameLab } from '../text/commands.ts';
 import { renderEditorHelp } from './editor-help.ts';
 import { leaveOutAbsentFiles } from './leave-out-absent-files.ts';
 import { renderNoteSections } from './note-sections.ts';
 
 /** Assignment sections that the editor omits because they are about using the terminal. */
-const TERMINAL_SECTIONS = [FIRST_MINUTES, 'How to run it'];
+const TERMINAL_SECTIONS = [FIRST_MINUTES, 'How the course works', 'How to run it'];
 
 type Section = { readonly title: string; readonly content: Html };
 
@@ -31,7 +32,7 @@ function renderSections(assignment: SitePage, links: SiteLinks): Section[] {
     // Drop the paragraph that introduces the hints, since the editor has a Hint button instead.
     const hints = all.findIndex(({ content }) => content.startsWith('**Hints.**'));
     const shown = hints < 0 ? all : all.toSpliced(hints - 1, 3);
-    const linked = linkGlossary(leaveOutAbsentFiles(shown), links.pages);
+    const linked = linkGlossary(leaveOutAbsentFiles(leaveOutStepTasks(shown)), links.pages);
     const content = renderMarkdown({ tokens: linked, headings }, links.elsewhere(assignment));
     return { title: tokens[start + 1]?.content ?? '', content };
   });
