@@ -1,7 +1,22 @@
-import { defineScenario, finishWithoutRescue } from '#kit/lab2';
+import { defineScenario, drawTimedJob, finishWithoutRescue, type MapReduceStory } from '#kit/lab2';
+
+/**
+ * A map task must stay completed while its slow copy keeps running. There are many workers, because
+ * one that has the output can repeat the task for free. With two rounds of map tasks, the time limit
+ * leaves a correct program several seconds to spare.
+ */
+async function outlastReduces(story: MapReduceStory): Promise<void> {
+  const job = drawTimedJob(story.dice, Array<number>(14).fill(3000), 56, 12);
+  story.startJob({ ...job, workers: 8 });
+  const slow = story.dice.pick(story.workers);
+  await story.untilOrDone(() => story.isMapping(slow));
+  story.nemesis.beginFault({ kind: 'slow-node', node: slow, factor: 50 });
+  await finishWithoutRescue(story);
+}
 
 const CASES = {
   recovers: { seeds: [2], every: 2, name: 'the slow worker recovers in the reduce phase' },
+  longJob: { seeds: [11], every: 12, name: 'a slow map task outlasts many reduce tasks' },
 };
 
 export default defineScenario({
@@ -10,11 +25,13 @@ export default defineScenario({
   title: "a slow worker's task is run again, and its late result has no effect.",
   note: '09-mapreduce#stragglers',
   shape: 'story',
+  seeds: 11,
   cases: CASES,
   witnesses: { late: 'a slow worker was still working when the job finished' },
   extraRules: ['backs-up-stragglers'],
   options: { forgivesForm: true },
   async run(story) {
+    if (story.isCase(CASES.longJob)) return outlastReduces(story);
     const { dice, nemesis } = story;
     const lengths = Array.from({ length: 8 }, () => dice.integer(100, 160));
     const recovers = story.isCase(CASES.recovers);

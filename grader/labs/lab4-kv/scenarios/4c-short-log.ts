@@ -1,7 +1,16 @@
 import { matchReplies, snapshotIndexOnDisk } from '#kit/lab3';
-import { defineScenario, watchCopies, writeUntilSnapshot, type KvStory } from '#kit/lab4';
+import {
+  defineScenario,
+  matchClientReplies,
+  matchClientRequests,
+  watchCopies,
+  writeUntilSnapshot,
+  type KvStory,
+} from '#kit/lab4';
 
 const MAX_LOG = 60;
+/** Longer than the 100 ms in which `log-stays-short` expects an overdue snapshot. */
+const STALL = 120;
 
 /**
  * Makes enough calls to fill a log, and stalls the first call beyond the limit. Otherwise, later
@@ -16,12 +25,47 @@ async function fillLog(story: KvStory, call: () => Promise<unknown>): Promise<vo
     if (leader && length > MAX_LOG && !hasStalled) {
       hasStalled = true;
       const replies = story.nemesis.hold(matchReplies('AppendEntries', { to: leader }));
-      await story.sleep(120);
+      await story.sleep(STALL);
       replies.lift();
       replies.release();
     }
     await outcome;
   }
+}
+
+/**
+ * Fills the log with requests that aren't executed: first retries, and then stale copies of them.
+ * Every call is a cas that fails, because before step C2 a duplicate may be executed again.
+ */
+async function fillWithDuplicates(story: KvStory): Promise<void> {
+  const { nemesis } = story;
+  const clerks = Array.from({ length: 10 }, (_, clerk) => clerk);
+  const callAll = (): Promise<unknown> =>
+    Promise.all(
+      clerks.map((clerk) => story.cas('c1', 'other', undefined, { clerk, within: 40_000 })),
+    );
+  story.startServers(3);
+  story.startClients(['c1'], clerks.length);
+  const leader = await story.waitForLeader();
+  if (leader === undefined) return;
+  story.note("c1's replies are lost, so its clerks keep retrying.");
+  const lost = nemesis.drop(matchClientReplies({ to: 'c1' }));
+  const copies = nemesis.holdCopy(matchClientRequests({ from: 'c1', to: leader, times: 80 }));
+  const calls = callAll();
+  await story.until(() => copies.count === 80, 25_000);
+  copies.lift();
+  lost.lift();
+  await calls;
+  await story.sleep(STALL);
+  await callAll();
+  story.note('The clerks have moved on, and now copies of those retries arrive.');
+  for (let released = 0; released < copies.count; released += 4) {
+    let count = 0;
+    copies.release({ where: () => count++ < 4 });
+    await story.sleep(20);
+  }
+  await story.waitForReplies();
+  await story.sleep(STALL);
 }
 
 const CASES = {
@@ -39,6 +83,7 @@ const CASES = {
     name: 'a server restarts, and writes continue',
   },
   leaderAway: { seeds: [5], every: 10, name: 'the partitioned server is the leader' },
+  duplicates: { seeds: [10], name: 'duplicate requests fill the log' },
 };
 
 export default defineScenario({
@@ -49,9 +94,11 @@ export default defineScenario({
   cites: 'Raft, §7',
   shape: 'story',
   extraRules: ['log-stays-short'],
+  seeds: 10,
   cases: CASES,
   witnesses: { installed: 'a server received a snapshot from the leader' },
   async run(story) {
+    if (story.isCase(CASES.duplicates)) return fillWithDuplicates(story);
     const { nemesis } = story;
     story.startServers(3);
     story.startClients(['c1', 'c2']);

@@ -4,6 +4,7 @@ const CASES = {
   silentOwner: { seeds: [2, 3, 5], every: 10, name: 'the owner in the stale map is down' },
   noMap: { seeds: [3], every: 10, name: 'a new clerk cannot reach the directory' },
   threeServers: { seeds: [7], every: 10, name: 'a clerk looks for the leader of a group' },
+  newGroup: { seeds: [9], every: 10, name: 'a group joins after a clerk has read the map' },
 };
 
 export default defineScenario({
@@ -15,10 +16,12 @@ export default defineScenario({
   // Some programs already migrate shards at this step. Enable `moves-by-the-map` so that an
   // incorrect migration is reported directly, instead of showing up as a stall.
   extraRules: ['moves-by-the-map', 'ends-by-deadline', 'serves-meanwhile'],
+  seeds: 9,
   cases: CASES,
   witnesses: { refused: 'a clerk was called again after five new configurations' },
   async run(story) {
     if (story.isCase(CASES.threeServers)) return callGroupOfThree(story);
+    if (story.isCase(CASES.newGroup)) return callNewGroup(story);
     story.startCluster({ groups: 3 });
     story.startClients(['c1', 'c2']);
     const groups = ['g1', 'g2', 'g3'];
@@ -78,6 +81,22 @@ async function callWithoutMap(story: ShardStory): Promise<void> {
   await story.get('c3', { within: 25_000 });
   story.crash('c3');
   story.restart('s1');
+}
+
+/** Makes a clerk follow a shard to a group that wasn't in the first map that it used. */
+async function callNewGroup(story: ShardStory): Promise<void> {
+  story.startCluster({ groups: 2 });
+  story.startClients(['c1']);
+  await story.changeMap({ join: story.serversOf(['g1']) });
+  const hasMoved = await story.waitForProgress(() => story.map.hasArrived());
+  // Before step B3, nobody serves the shard yet, so this call opens no session that has to move.
+  await story.get('c1', hasMoved ? {} : { within: 3000 });
+  await story.changeMap({ join: story.serversOf(['g2']) });
+  await story.changeMap({ move: 0, to: 'g2' });
+  if (hasMoved) await story.waitForProgress(() => !story.map.findOpenMove(0));
+  else await story.install(0, 'g2', story.map.lastMoveOf(0)?.num);
+  await story.sleep(1);
+  await story.append('c1');
 }
 
 /** Makes a clerk look for the leader of a group whose first server missed the election. */

@@ -60,6 +60,17 @@ testAnswers('lab2', [
     to: 'this.maps.find(needsBackup) ?? $&',
   },
   {
+    step: 'D2',
+    killer: '2d-late-loser',
+    mistake: 'reopens a task whose slow copy is still running',
+    from: 'this.waitForResult(send)',
+    to: `this.waitForResult(async () => {
+      const reply = await send();
+      if (reply?.completed === false) task.completedBy = null;
+      return reply;
+    })`,
+  },
+  {
     step: 'E1',
     killer: '2e-restart-in-maps',
     mistake: 'saves each completion one task late',

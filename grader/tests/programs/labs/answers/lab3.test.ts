@@ -171,6 +171,13 @@ const MISTAKES = [
     to: 'if (!this.progress.has(peer)) $&',
   },
   {
+    step: 'B2',
+    killer: '3b-concurrent',
+    mistake: 'credits the success of a retry to the rejected request',
+    from: /(async replicate\(.*?)\)(.*?recordMatch\(progress, )(args.*?)\);(.*?replicate\(peer, progress)/s,
+    to: '$1, end?: number)$2end ?? $3);$4, end ?? $3',
+  },
+  {
     step: 'B3',
     killer: '3b-phantom-replicas',
     mistake: 'counts an acknowledgment from an earlier term',

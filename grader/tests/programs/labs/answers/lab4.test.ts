@@ -65,6 +65,13 @@ const mistakes = [
     to: "if (reply?.status === 'unknown') request.session.sequenceNum = ++this.sequenceNum; $&",
   },
   {
+    step: 'B2',
+    killer: '4b-clerks-of-one-node',
+    mistake: 'picks a 16-bit client ID',
+    from: /(clientId = .*env.random\(\))/,
+    to: '$1 * 2 ** 16 >>> 0',
+  },
+  {
     step: 'B3',
     killer: '4b-lost-reply',
     mistake: 'counts calls instead of storing their numbers',
@@ -107,6 +114,13 @@ const mistakes = [
     mistake: 'keeps one applied entry too many',
     from: '>= MAX_LOG / 2',
     to: '> MAX_LOG + 1',
+  },
+  {
+    step: 'C1',
+    killer: '4c-short-log',
+    mistake: 'takes no snapshot after a duplicate',
+    from: /(const result = this.machine.apply.*?)(index - this.snapshotIndex)/s,
+    to: 'const before = this.machine.snapshot(); $1 this.machine.snapshot() !== before && $2',
   },
   {
     step: 'C2',

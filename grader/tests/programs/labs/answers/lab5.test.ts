@@ -56,6 +56,13 @@ testAnswers('lab5', [
     to: '0',
   },
   {
+    step: 'B2',
+    killer: '5b-old-map',
+    mistake: "reads the groups' servers only once",
+    from: 'owner ? groups[owner]',
+    to: 'owner ? (this.groups ??= groups)[owner]',
+  },
+  {
     step: 'B3',
     killer: '5b-lost-reply',
     mistake: 'rejects a repeated freeze',
