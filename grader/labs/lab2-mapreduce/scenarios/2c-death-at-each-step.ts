@@ -13,27 +13,18 @@ async function failOneTask(
   await story.finishJob();
 }
 
+/** Each of these cases targets every fourth kind of message or save, so four runs cover them all. */
+const everyFourthKind = (ordinals: string, seed: number) => ({
+  seeds: [seed, seed + 4, seed + 8],
+  every: 16,
+  name: `workers die at the ${ordinals}, … kind of event`,
+});
+
 const CASES = {
-  fourthKinds: {
-    seeds: [1, 5, 9],
-    every: 16,
-    name: 'workers die at the 4th, 8th, … kind of event',
-  },
-  thirdKinds: {
-    seeds: [2, 6, 10],
-    every: 16,
-    name: 'workers die at the 3rd, 7th, … kind of event',
-  },
-  secondKinds: {
-    seeds: [3, 7, 11],
-    every: 16,
-    name: 'workers die at the 2nd, 6th, … kind of event',
-  },
-  firstKinds: {
-    seeds: [4, 8, 12],
-    every: 16,
-    name: 'workers die at the 1st, 5th, … kind of event',
-  },
+  fourthKinds: everyFourthKind('4th, 8th', 1),
+  thirdKinds: everyFourthKind('3rd, 7th', 2),
+  secondKinds: everyFourthKind('2nd, 6th', 3),
+  firstKinds: everyFourthKind('1st, 5th', 4),
   mapDeaths: { seeds: [13], every: 16, name: 'workers that start one map task die' },
   reduceDeaths: { seeds: [14], every: 16, name: 'workers that start one reduce task die' },
   mapRestarts: { seeds: [15], every: 16, name: 'workers that start one map task restart' },
@@ -56,7 +47,6 @@ export default defineScenario({
     if (story.isCase(CASES.reduceDeaths)) return failOneTask(story, 'reduce', 'death');
     if (story.isCase(CASES.mapRestarts)) return failOneTask(story, 'map', 'crash');
     if (story.isCase(CASES.reduceRestarts)) return failOneTask(story, 'reduce', 'crash');
-    // Each run targets every fourth kind of message or save, so four runs cover them all.
     const turns = [CASES.firstKinds, CASES.secondKinds, CASES.thirdKinds, CASES.fourthKinds];
     const turn = turns.findIndex((one) => story.isCase(one));
     const lengths = Array.from({ length: dice.integer(3, 7) }, () => dice.integer(20, 60));
