@@ -1,4 +1,10 @@
-import { chaseCluster, defineScenario, drawClusterSize, startStatusRequests } from '#kit/lab3';
+import {
+  CHASE_CASES,
+  chaseCluster,
+  defineScenario,
+  drawClusterSize,
+  startStatusRequests,
+} from '#kit/lab3';
 
 const BUSY = 2500;
 
@@ -11,6 +17,7 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 12,
   extraRules: ['reports-status'],
+  cases: CHASE_CASES,
   witnesses: {
     leaders: 'leaders were elected in two different terms',
   },

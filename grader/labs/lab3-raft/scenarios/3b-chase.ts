@@ -1,4 +1,5 @@
 import {
+  CHASE_CASES,
   chaseCluster,
   defineScenario,
   drawClusterSize,
@@ -15,6 +16,7 @@ export default defineScenario({
   note: '13-raft-safety#leader-completeness',
   shape: 'swarm',
   seeds: 10,
+  cases: CHASE_CASES,
   witnesses: {
     leaders: 'leaders were elected in two different terms',
     applied: 'all servers applied ten commands',

@@ -1,4 +1,5 @@
 import {
+  CHASE_CASES,
   chaseCluster,
   defineScenario,
   drawClusterSize,
@@ -16,6 +17,7 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 10,
   extraRules: ['reports-status'],
+  cases: CHASE_CASES,
   witnesses: {
     leaders: 'leaders were elected in two different terms',
     relived: 'a restarted server applied a command',

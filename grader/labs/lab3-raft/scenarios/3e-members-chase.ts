@@ -1,5 +1,6 @@
 import {
   changeServersTo,
+  CHASE_CASES,
   chaseCluster,
   defineScenario,
   drawSnapshotOptions,
@@ -31,6 +32,7 @@ export default defineScenario({
   ],
   // Leaders may remove themselves, and messages from removed servers may be ignored.
   ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
+  cases: CHASE_CASES,
   witnesses: {
     leaders: 'leaders were elected in two different terms',
     changed: 'the configuration was changed to a random set of servers after the faults ended',

@@ -1,4 +1,5 @@
 import {
+  CHASE_CASES,
   chaseCluster,
   defineScenario,
   drawClusterSize,
@@ -17,6 +18,7 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 10,
   extraRules: RULES_OF_PRE_VOTES,
+  cases: CHASE_CASES,
   witnesses: {
     leaders: 'leaders were elected in two different terms',
   },

@@ -1,5 +1,6 @@
 import {
   agreeAfterCalm,
+  CHASE_CASES,
   chaseCluster,
   defineScenario,
   drawClusterSize,
@@ -19,6 +20,7 @@ export default defineScenario({
   shape: 'swarm',
   seeds: 10,
   extraRules: ['read-is-fresh', 'read-is-confirmed', 'read-ends', 'read-is-answered'],
+  cases: CHASE_CASES,
   witnesses: {
     leaders: 'leaders were elected in two different terms',
     read: 'a read was answered after a second leader had been elected',

@@ -1,4 +1,5 @@
 import {
+  CHASE_CASES,
   chaseCluster,
   defineScenario,
   drawClusterSize,
@@ -19,6 +20,7 @@ export default defineScenario({
   extraRules: ['pauses-during-transfer'],
   // Leaders are expected to step down during transfers.
   ignoredRules: ['steady-leader'],
+  cases: CHASE_CASES,
   witnesses: {
     leaders: 'leaders were elected in two different terms',
   },

@@ -1,10 +1,11 @@
 /** Reactive fault injection (a "chase"): elections, saves and messages trigger the faults. */
 import type { Dice, FaultKind, Millis, NodeId } from '#harness';
+import { isCaseOfSeed } from '../../../kit/cases.ts';
 import {
   drawDuration,
   followRun,
-  isNthSeed,
   keepLateCopies,
+  seedNumber,
   strikeAfterEachKind,
   type Harm,
   type RunFollower,
@@ -25,6 +26,15 @@ export type ChaseOptions = {
   readonly reign?: Millis;
   /** Called for a leader when it is cut off, and again just before it comes back. */
   readonly onCutOff?: (leader: NodeId) => void;
+};
+
+/** The cases of every scenario that calls `chaseCluster`. */
+export const CHASE_CASES = {
+  election: {
+    seeds: [3, 6, 9],
+    every: 10,
+    name: 'votes are delayed, if there are three or more servers',
+  },
 };
 
 const HARMS: readonly Harm[] = ['crash', 'crash', 'crash', 'pause', 'silence', 'mute', 'deaf'];
@@ -156,7 +166,8 @@ async function chaseOnce(
  */
 export async function chaseCluster(story: RaftStory, options: ChaseOptions): Promise<number> {
   const { crashes = true } = options;
-  const isSeed = (...seeds: number[]): boolean => seeds.some((nth) => isNthSeed(story, nth));
+  // `story.isCase` would warn about a suite's scenario, which needn't list the case.
+  const isDisrupted = isCaseOfSeed(CHASE_CASES.election, seedNumber(story));
   const led = new Set<unknown>();
   const dice = await chaseOnce(story, options, led);
   const needsLeader = (): boolean => led.size < 2 && waitsForWitnesses(story);
@@ -164,6 +175,6 @@ export async function chaseCluster(story: RaftStory, options: ChaseOptions): Pro
   const leaders = needsLeader() && (await replaceLeader(story)) ? 2 : led.size;
   if (dice.chance(0.5)) await outlastTimeouts(story);
   else if (dice.chance(0.6)) await isolateAll(story);
-  if (story.serverIds.length > 2 && isSeed(3, 6, 9)) await disruptElection(story, crashes);
+  if (story.serverIds.length > 2 && isDisrupted) await disruptElection(story, crashes);
   return leaders;
 }

@@ -1,5 +1,6 @@
 /** The fault-free scenarios of step 1. */
 import { MAX_TEXT } from '../../../../labs/lab7-project/types.ts';
+import { isCaseOfSeed, type Case } from '../../../kit/cases.ts';
 import {
   drawKeys,
   drawText,
@@ -94,12 +95,25 @@ async function overlapOnSlowNetwork(client: Client): Promise<void> {
   await client.readAt(dice.shuffled(servers), 'x');
 }
 
-const LARGE_WORLDS = [writeSplitTexts, writeOftenToOneKey, openManyCalls, overlapOnSlowNetwork];
+export const LIMIT_CASES = {
+  splitTexts: { seeds: [2], every: 20, name: 'different writes look equal when joined' },
+  oneKey: { seeds: [3], every: 20, name: 'one key is written over a hundred times' },
+  manyCalls: { seeds: [4], every: 20, name: 'over a hundred calls are open at once' },
+  slowNetwork: { seeds: [5], every: 20, name: 'writes overlap on a slow network' },
+};
 
-/** Writes edge-case strings. Four seeds in twenty test other limits of the contract instead. */
+const LIMIT_WORLDS: readonly (readonly [Case, (client: Client) => Promise<void>])[] = [
+  [LIMIT_CASES.splitTexts, writeSplitTexts],
+  [LIMIT_CASES.oneKey, writeOftenToOneKey],
+  [LIMIT_CASES.manyCalls, openManyCalls],
+  [LIMIT_CASES.slowNetwork, overlapOnSlowNetwork],
+];
+
+/** Writes edge-case strings, unless the seed's case tests a different limit of the contract. */
 export async function useAnyText(client: Client): Promise<void> {
   const { story } = client;
-  const run = LARGE_WORLDS[(seedNumber(story) % 20) - 2] ?? writeAwkwardTexts;
+  const run =
+    LIMIT_WORLDS.find(([one]) => isCaseOfSeed(one, seedNumber(story)))?.[1] ?? writeAwkwardTexts;
   const count = run === writeAwkwardTexts ? varyServerCount(story) : 3;
   await client.startServers(run === overlapOnSlowNetwork ? 5 : count);
   if (run !== openManyCalls) story.world.declareCalm();

@@ -47,7 +47,8 @@ describe('scenarios', () => {
     [{ cases: { late }, seeds: 9 }, asks, []],
     [{ cases: { late }, shape: 'swarm' }, asks, []],
     [{ cases: { late } }, asks, ['its first seed is 9, but grading stops at seed 8']],
-    [{ cases: { late }, seeds: 9 }, '', ['never asks for its case late']],
+    [{ cases: { late }, seeds: 9 }, 'const CASES = { late: {} }', ['never asks for its case late']],
+    [{ cases: { late }, seeds: 9 }, 'cases: CHASE_CASES', []],
     [{}, asks, ['Add cases: CASES']],
     [{}, 'seedNumber(story) % 2', ['calls seedNumber']],
   ] as const)('run all their cases: %j, %s', async (fields, source, expected) => {
