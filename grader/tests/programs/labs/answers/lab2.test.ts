@@ -62,6 +62,7 @@ testAnswers('lab2', [
   {
     step: 'D2',
     killer: '2d-late-loser',
+    seed: 11,
     mistake: 'reopens a task whose slow copy is still running',
     from: 'this.waitForResult(send)',
     to: `this.waitForResult(async () => {

@@ -166,6 +166,7 @@ const MISTAKES = [
   {
     step: 'B2',
     killer: '3b-concurrent',
+    seed: 5,
     mistake: 'keeps its indexes from an earlier term',
     from: 'this.progress.set(',
     to: 'if (!this.progress.has(peer)) $&',
@@ -173,6 +174,7 @@ const MISTAKES = [
   {
     step: 'B2',
     killer: '3b-concurrent',
+    seed: 10,
     mistake: 'credits the success of a retry to the rejected request',
     from: /(async replicate\(.*?)\)(.*?recordMatch\(progress, )(args.*?)\);(.*?replicate\(peer, progress)/s,
     to: '$1, end?: number)$2end ?? $3);$4, end ?? $3',

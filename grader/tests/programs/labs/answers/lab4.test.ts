@@ -67,6 +67,7 @@ const mistakes = [
   {
     step: 'B2',
     killer: '4b-clerks-of-one-node',
+    seed: 9,
     mistake: 'picks a 16-bit client ID',
     from: /(clientId = .*env.random\(\))/,
     to: '$1 * 2 ** 16 >>> 0',
@@ -104,6 +105,7 @@ const mistakes = [
   {
     step: 'C1',
     killer: '4c-short-log',
+    seed: 5,
     mistake: 'drops its waiters when it restores a snapshot',
     from: 'this.machine.restore(',
     to: 'this.waiting.clear(); $&',
@@ -118,6 +120,7 @@ const mistakes = [
   {
     step: 'C1',
     killer: '4c-short-log',
+    seed: 10,
     mistake: 'takes no snapshot after a duplicate',
     from: /(const result = this.machine.apply.*?)(index - this.snapshotIndex)/s,
     to: 'const before = this.machine.snapshot(); $1 this.machine.snapshot() !== before && $2',

@@ -51,6 +51,7 @@ testAnswers('lab5', [
   {
     step: 'B2',
     killer: '5b-old-map',
+    seed: 7,
     mistake: 'asks only the first server',
     from: 'place % servers.length',
     to: '0',
@@ -58,6 +59,7 @@ testAnswers('lab5', [
   {
     step: 'B2',
     killer: '5b-old-map',
+    seed: 9,
     mistake: "reads the groups' servers only once",
     from: 'owner ? groups[owner]',
     to: 'owner ? (this.groups ??= groups)[owner]',
