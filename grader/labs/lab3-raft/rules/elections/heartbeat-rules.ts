@@ -128,10 +128,14 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     const leadership = this.#leadershipOf(server, args.term);
     if (!leadership) return;
     this.#checkInterval(leadership, request);
-    let recent = 0;
-    leadership.lastReplyFrom.forEach((then) => (recent += Number(then >= at - RECENT_REPLY_TIME)));
-    const hadMajority = recent + 1 >= this.facts.majority;
+    const hadMajority = this.#hasMajoritySince(leadership, at - RECENT_REPLY_TIME);
     leadership.lastSentTo.set(to, { at, awakeTime: server.awakeTime(at), request, hadMajority });
+  }
+
+  #hasMajoritySince({ lastReplyFrom }: Leadership, since: Millis): boolean {
+    let servers = 1;
+    for (const at of lastReplyFrom.values()) servers += Number(at >= since);
+    return servers >= this.facts.majority;
   }
 
   /** Checks the gap between a follower's reply and the leader's next request to that follower. */
@@ -210,6 +214,8 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     const { server, term } = leadership;
     const last = by === server ? this.#lastSent(leadership) : leadership.lastSentTo.get(by.id);
     if (!last?.hadMajority || leadership.ownTimeSince(last, at) <= MAX_SILENCE) return;
+    // A leader may wait 120 ms for a reply, and step down meanwhile if it hears from no majority.
+    if (!last.answered && !this.#hasMajoritySince(leadership, last.at)) return;
     const { refusal } = leadership;
     const ended = refusal && refusal.at >= (this.#lastSent(leadership)?.at ?? 0);
     const refused = ended ? [refusal] : [];

@@ -103,6 +103,16 @@ describe('elects-a-leader', () => {
     expect(run.at(3100).brokenRules).toContain('elects-a-leader');
   });
 
+  test.each([
+    { members: ['n1', 'n3'], isCounted: true },
+    { members: ['n1', 'n2', 'n3'], isCounted: false },
+  ])('if membership can change, only a member can outdate a leader: %j', (row) => {
+    const run = new HandWrittenRaftRun().probe('n1', 'members', row.members);
+    run.elect('n1', 1, ['n3']).save('n2', { currentTerm: 2 }).calm();
+    beats(run, 3100, 1, ['n3']);
+    expect(run.brokenRules.includes('elects-a-leader')).toBe(!row.isCounted);
+  });
+
   test('is satisfied by a real leader or a puppet', () => {
     expect(beats(lead().calm(), 3500).brokenRules).toEqual([]);
     const run = new HandWrittenRaftRun().calm().at(500);
@@ -230,6 +240,18 @@ describe('sends-heartbeats', () => {
     deposed.deliver(deposed.requestVote('n3', 'n1', 2));
     deposed.at(1400).requestVote('n2', 'n3', 3);
     expect(deposed.brokenRules).toEqual([]);
+  });
+
+  test('allows a leader to stop after one unanswered round, unless a majority has replied', () => {
+    const isolated = beats(lead(), 1000).at(1050);
+    for (const node of ['n2', 'n3']) isolated.append('n1', node, 1, [0, 0]);
+    isolated.at(1300).requestVote('n2', 'n3', 2);
+    expect(isolated.brokenRules).toEqual([]);
+    const heard = beats(lead(), 1000).at(1050);
+    heard.append('n1', 'n2', 1, [0, 0]);
+    heard.exchange(heard.append('n1', 'n3', 1, [0, 0]), createAppendSuccess(1));
+    heard.at(1300).requestVote('n2', 'n3', 2);
+    expect(heard.brokenRules).toEqual(['sends-heartbeats']);
   });
 
   test("doesn't blame a leader that was waiting for its disk", () => {
