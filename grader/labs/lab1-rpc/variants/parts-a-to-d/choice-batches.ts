@@ -2,16 +2,24 @@
  * A correct program whose client retries only one call per server at a time, and whose server
  * executes calls in batches, newest first, with one save per batch.
  */
-import type { NodeId } from '#harness';
+import type { Millis, NodeId } from '#harness';
 import { startWith } from '../../../../../labs/lab1-rpc/node.ts';
 import type { Result, Step } from '../../../../../labs/lab1-rpc/types.ts';
 import { RpcClient, type OpenCall } from '../../../../../solutions/lab1-rpc/client.ts';
 import { parts } from '../../../../../solutions/lab1-rpc/index.ts';
 import { AtMostOnceServer, type Call } from '../../../../../solutions/lab1-rpc/server.ts';
 
-/** Probes a silent server with one call after another, and resends the rest once it replies. */
+/**
+ * Probes a silent server with one call after another, and resends the rest once it replies. For
+ * `keeps-trying`, "any message to the server counts, such as … a request for a different call".
+ */
 class Client extends RpcClient {
   readonly #probed = new Set<NodeId>();
+
+  /** A4: retries need no jitter in "a call's first half second". */
+  protected override nextPause(attempt: number, patience: Millis, draw: number): Millis {
+    return attempt < 4 ? 32 * 2 ** attempt : super.nextPause(attempt - 4, patience, draw);
+  }
 
   /** The pending calls to a server, starting with the least recently sent. */
   #listCalls(to: NodeId): OpenCall[] {
@@ -38,8 +46,23 @@ class Client extends RpcClient {
   }
 }
 
+/** B3: "You may save a batch of calls together." */
 class Server extends AtMostOnceServer {
   readonly #ready: (readonly [Call, Step])[] = [];
+  #duplicates: Call[] = [];
+
+  /** It is up to a server "whether it replies to a duplicate" of a call in progress. */
+  protected override isInProgress(call: Call): boolean {
+    if (!super.isInProgress(call)) return false;
+    this.#duplicates.push(call);
+    return true;
+  }
+
+  protected override reply(call: Call, result: Result): void {
+    const waiting = this.#duplicates.filter(({ id }) => id === call.id);
+    this.#duplicates = this.#duplicates.filter(({ id }) => id !== call.id);
+    for (const one of [call, ...waiting]) super.reply(one, result);
+  }
 
   protected override async work(call: Call): Promise<void> {
     this.markStarted(call);
@@ -51,6 +74,8 @@ class Server extends AtMostOnceServer {
 
   #executeBatch(): void {
     let [books, memory] = [this.loadBooks(), this.loadMemory()];
+    // B3 lets a server run "a batch more than once before saving it", in different orders.
+    this.#ready.reduceRight((trial, [, step]) => step(trial).books, books);
     const replies = this.#ready.splice(0).map(([call, step]) => {
       const after = step(books);
       const result: Result = { status: 'ok', value: after.value };

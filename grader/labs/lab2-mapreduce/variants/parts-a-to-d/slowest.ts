@@ -22,8 +22,12 @@ class SlowCoordinator extends Coordinator {
     return waiting ?? super.chooseTask(worker);
   }
 
-  protected override wantsBackup({ attempts }: Task): boolean {
-    return attempts.size === 1 && this.env.now() - Math.min(...attempts.values()) > 600;
+  /** D1: "The time limit leaves room to wait for the length of one task, but not two." */
+  protected override wantsBackup({ kind, attempts }: Task): boolean {
+    const durations = this.durations[kind];
+    const median = durations.toSorted((a, b) => a - b)[Math.floor(durations.length / 2)] ?? 0;
+    const age = this.env.now() - Math.min(...attempts.values());
+    return attempts.size === 1 && age > Math.max(600, median);
   }
 
   protected override isSilent(since: Millis): boolean {

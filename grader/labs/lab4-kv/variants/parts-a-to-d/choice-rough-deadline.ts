@@ -13,6 +13,15 @@ const MARGIN: Millis = 2;
 
 class RoughClerk extends SessionClerk {
   #pause = PAUSE;
+  #untried: number[] = [];
+
+  /** B1: "you may try the others in any order". This clerk picks an untried one at random. */
+  protected override askNext(): void {
+    if (this.#untried.length === 0) this.#untried = [...this.servers.keys()];
+    this.#untried = this.#untried.filter((server) => server !== this.target);
+    const next = Math.floor(this.env.random() * this.#untried.length);
+    this.target = this.#untried.splice(next, 1)[0] ?? this.target;
+  }
 
   protected override async register(deadline: Millis): Promise<void> {
     this.#pause = REGISTRATION_PAUSE;
@@ -28,6 +37,7 @@ class RoughClerk extends SessionClerk {
     deadline: Millis,
     ask: () => Promise<Reply | undefined>,
   ): Promise<Reply | undefined> {
+    this.#untried = [];
     for (let refusals = 1; this.env.now() + 2 * MARGIN < deadline; refusals++) {
       const reply = await ask();
       if (reply && reply.status !== 'not-leader' && reply.status !== 'unknown') return reply;

@@ -1,23 +1,30 @@
 /**
- * Answers as early as is safe. A leader that is up to date rejects requests on arrival. `change`
- * resolves once the configuration is written, so the completion record precedes the deletes.
+ * Answers as early as is safe: a leader rejects requests on arrival, `change` doesn't wait for the
+ * migrations, and `transact` doesn't outlast an expired session.
  */
-import type { Plain } from '#harness';
+import type { Millis, NodeId, Plain } from '#harness';
 import type { Raft } from '#lab3';
-import type { ClientRequestArgs } from '#lab4';
+import { DEADLINE, start as kvNode, type Clerk, type ClientRequestArgs } from '#lab4';
 import { startWith } from '../../../../../labs/lab5-sharding/node.ts';
 import {
+  decisionKey,
   shardOf,
   type Change,
   type Changed,
+  type ClientEnv,
   type CreateGroup,
+  type TransactionOperation,
+  type TransactionOutcome,
 } from '../../../../../labs/lab5-sharding/types.ts';
 import { movesOf, nextConfig, type Move } from '../../../../../solutions/lab5-sharding/balance.ts';
 import { Configs } from '../../../../../solutions/lab5-sharding/configs.ts';
 import { ShardController } from '../../../../../solutions/lab5-sharding/controller.ts';
 import { ShardGroup } from '../../../../../solutions/lab5-sharding/group.ts';
 import { parts } from '../../../../../solutions/lab5-sharding/index.ts';
+import { formatId } from '../../../../../solutions/lab5-sharding/locks.ts';
+import { TransactionalClerk } from '../../../../../solutions/lab5-sharding/transactions.ts';
 
+/** B1: "You may check on arrival as well, but only on a leader that has applied an entry". */
 const createGroup: CreateGroup = (env, group, _directory, createRaft) => {
   let raft: Raft | undefined;
   /** The last term in which a command that this server submitted was applied. */
@@ -44,6 +51,21 @@ const createGroup: CreateGroup = (env, group, _directory, createRaft) => {
   return new CheckingGroup(env, group, (...args) => (raft = createRaft(...args))).start();
 };
 
+/** The contract lets concurrent tasks "take turns" with one Lab 4 clerk. */
+class QueuedConfigs extends Configs {
+  #queue: Promise<unknown> = Promise.resolve();
+
+  override hasMoved(num: number): Promise<boolean> {
+    const turn = this.#queue.then(() => super.hasMoved(num));
+    this.#queue = turn;
+    return turn;
+  }
+}
+
+/**
+ * A3: "`change` may resolve as soon as the directory has a configuration with the change". C2: "In
+ * this design, record that all shards are installed before you send the deletes."
+ */
 class EarlyController extends ShardController {
   override async change(change: Change): Promise<Changed> {
     await this.recovery;
@@ -90,9 +112,48 @@ class EarlyController extends ShardController {
   }
 }
 
+class EarlyClerk extends TransactionalClerk {
+  readonly #recorder: Clerk;
+
+  constructor(env: ClientEnv, directory: readonly NodeId[]) {
+    super(env, directory);
+    this.#recorder = kvNode.createClerk(env, directory);
+  }
+
+  protected override async attempt(
+    operations: readonly TransactionOperation[],
+    deadline: Millis,
+  ): Promise<TransactionOutcome | undefined> {
+    const id = formatId({ clerk: this.name, number: ++this.number });
+    const shards = this.orderShards(operations);
+    const tellAll = async (commit: boolean, until: Millis): Promise<void> =>
+      void (await Promise.all(shards.map((shard) => this.tell(id, shard, commit, until))));
+    const answers = await this.prepareAll(id, shards, operations, deadline);
+    // D2 makes only a commit wait for the directory, so this abort isn't recorded.
+    if (!answers) return void (await tellAll(false, deadline));
+    const commit = this.areMet(operations, answers);
+    const value = commit ? 'commit' : 'abort';
+    const operation = { op: 'cas', key: decisionKey(id), expected: null, value } as const;
+    const within = Math.max(0, deadline - this.env.now());
+    const outcome = await this.#recorder.call(operation, { within });
+    if (outcome.status === 'ok') {
+      await tellAll(outcome.answer === null && commit, deadline);
+      return outcome.answer === null ? { status: 'ok', answers } : undefined;
+    }
+    // D1: `transact` may return `unknown` "if a session has expired", but must release its locks.
+    this.env.spawn('release the locks', async () => {
+      const until = this.env.now() + DEADLINE;
+      const decision = await this.decide(id, false, until);
+      if (decision) await tellAll(decision.commit, until);
+    });
+    return { status: 'unknown' };
+  }
+}
+
 export const start = startWith({
   ...parts,
   createGroup,
   createController: (env, directory) =>
-    new EarlyController(env, new Configs(env, directory)).start(),
+    new EarlyController(env, new QueuedConfigs(env, directory)).start(),
+  createTransactionClerk: (env, directory) => new EarlyClerk(env, directory),
 });
