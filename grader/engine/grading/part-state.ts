@@ -3,9 +3,11 @@ import type { Part } from '../../kit/manifest.ts';
 import type { Grade } from './grade-result.ts';
 import type { PartScore, GradedScenario } from './score.ts';
 
-export const isPassed = ({ verdict }: GradedScenario): boolean => verdict === 'pass';
-export const isNotStarted = ({ verdict }: GradedScenario): boolean => verdict === 'not-started';
-export const hasFailed = (row: GradedScenario): boolean => !isPassed(row) && !isNotStarted(row);
+type Judged = Pick<GradedScenario, 'verdict'>;
+
+export const isPassed = ({ verdict }: Judged): boolean => verdict === 'pass';
+export const isNotStarted = ({ verdict }: Judged): boolean => verdict === 'not-started';
+export const hasFailed = (row: Judged): boolean => !isPassed(row) && !isNotStarted(row);
 
 const lacksFirstStep = ({ part, rows }: PartScore): boolean =>
   rows.some((row) => isNotStarted(row) && row.failure?.step === part.steps[0]?.id);

@@ -1,0 +1,46 @@
+/** Follows a student from a finished step into the next. The tests run in order. */
+import fs from 'node:fs';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { CI_VARIABLES } from '../../../engine/base/ci-variables.ts';
+import { Course } from '../../support/cli/bad-input/course.ts';
+
+const course = new Course().shorten().useOneHost().skipTypeCheck();
+const CLIENT = 'labs/lab1-rpc/client.ts';
+const readReport = () => JSON.parse(course.read('.grades/lab1.json'));
+
+beforeAll(async () => {
+  for (const name of CI_VARIABLES) vi.stubEnv(name, '');
+  await course.run(['reset', 'lab1a1', '--answer', '--yes']);
+  fs.rmSync(course.path('.grades'), { recursive: true });
+});
+afterAll(() => void vi.unstubAllEnvs());
+
+test('a finished step leads the report, and the saved report still has the failures', async () => {
+  const { code, out } = await course.run(['grade', 'lab1a']);
+  expect(out.split('\n').slice(2, 8)).toEqual([
+    expect.stringMatching(/^✓ Step A1 passes: each call/),
+    '',
+    expect.stringMatching(/^Next: step A2 \(deadline\)\. End /),
+    `Open ${CLIENT}.`,
+    'The assignment: labs/lab1-rpc/README.md#step-a2-deadline',
+    'To grade it: npm run grade lab1a2',
+  ]);
+  expect(out).not.toContain('✗');
+  expect(code).toBe(1);
+  const { failures, scenarios } = readReport();
+  expect(failures[0]).toEqual({ scenario: '1a-no-reply', step: 'A2' });
+  expect(scenarios.filter(({ verdict }) => verdict === 'not-started')).toEqual([]);
+  expect(scenarios.filter(({ failure }) => failure?.story)).toEqual([]);
+});
+
+test('tidying up changes nothing, and the hints are about the step', async () => {
+  course.write(CLIENT, course.read(CLIENT).replaceAll('clientId', 'myName'));
+  expect((await course.run(['grade', 'lab1a'])).out).toContain('✓ Step A1 passes');
+  expect((await course.run(['hint'])).out).toMatch(/^Hint 1 of \d about step A2/);
+});
+
+test('work on the next step gets the full report, even if its TODO stays', async () => {
+  const early = "void env.sleep(3000).then(() => end(id, { status: 'unknown' }));";
+  course.change(CLIENT, 'return call.promise', `${early} $&`);
+  expect((await course.run(['grade', 'lab1a'])).out).toMatch(/\n\n✗ \S+ \(A2\)[^]*npm run replay/);
+});
