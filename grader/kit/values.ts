@@ -24,10 +24,21 @@ export const findOwn = <T>(
   name: string,
 ): T | undefined => (record && Object.hasOwn(record, name) ? record[name] : undefined);
 
+/** Matches a JSON string, with the colon that follows a key, or else a comma between two values. */
+const STRING_OR_COMMA = /"((?:[^"\\]|\\.)*)"(:?)|,/g;
+/** Without quotes, such a string would be invisible, or would run into its neighbors. */
+const UNUSUAL = /^$|^ | $|[,\\]/;
+const LOOKS_LIKE_A_VALUE = /^(-?[\d.]+(e\d+)?|null|undefined|nothing|true|false|NaN)$/;
+
+function unquote(match: string, text: string | undefined, colon: string): string {
+  if (text === undefined) return ', ';
+  return UNUSUAL.test(text) || (!colon && LOOKS_LIKE_A_VALUE.test(text)) ? match : text + colon;
+}
+
 /** Formats a value in at most 80 characters, truncating between fields if possible. */
 export function toText(value: Plain | undefined): string {
   if (value === undefined) return 'nothing';
-  const text = canonical(value).replaceAll('"', '').replaceAll(',', ', ');
+  const text = canonical(value).replaceAll(STRING_OR_COMMA, unquote);
   if (text.length <= 80) return text;
   const end = text.lastIndexOf(', ', 77);
   return end > 40 ? `${text.slice(0, end)}, …` : `${text.slice(0, 77)}…`;

@@ -19,7 +19,7 @@ import type { Operation, Value } from '#lab4';
 import type { Change, Changed, Config } from '../../../../labs/lab5-sharding/types.ts';
 import { guardLabels } from '../../../kit/guard-labels.ts';
 import { isFields, type Fields } from '../../../kit/values.ts';
-import { formatOwners } from '../rules/map/map-problems.ts';
+import { formatGroup, formatGroups, formatOwners } from '../rules/map/map-problems.ts';
 import { parseConfig } from './map-tracker.ts';
 import { parseStep, parseStepReply, type StepRequest } from './wire.ts';
 
@@ -29,10 +29,10 @@ export const formatStep = ({ method, args }: Omit<StepRequest, 'call'>): string 
 
 /** Formats a change, such as `join g1, g2` or `move 0 to g2`. */
 export function formatChange(change: Change): string {
-  if ('join' in change) return `join ${Object.keys(change.join).join(', ')}`;
+  if ('join' in change) return `join ${formatGroups(Object.keys(change.join))}`;
   return 'leave' in change
-    ? `leave ${change.leave.join(', ')}`
-    : `move ${change.move} to ${change.to}`;
+    ? `leave ${formatGroups(change.leave)}`
+    : `move ${change.move} to ${formatGroup(change.to)}`;
 }
 
 /** Formats a transaction, such as `get a, cas b nothing → v1`. */
@@ -118,7 +118,7 @@ function describeCall(name: string, args: readonly Plain[]): string {
   if (name === 'nextConfig') return `${name}, ${formatChange(args[1] as Change)}`;
   if (name !== 'balanced') return kvLabels.describeCall?.(name, args) ?? name;
   const [owners, groups] = args as unknown as [Config['shards'], readonly string[]];
-  return `${name} ${formatOwners(owners)}, for ${groups.join(' ')}`;
+  return `${name} ${formatOwners(owners)}, for ${groups.map(formatGroup).join(' ')}`;
 }
 
 function describeOutcome(value: Plain): string {

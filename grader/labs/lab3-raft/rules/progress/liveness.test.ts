@@ -47,6 +47,7 @@ describe('elects-a-leader', () => {
 
     test.each([
       { spread: 40, candidates: ['n1', 'n2'], isNarrow: true },
+      { spread: 0, candidates: ['n1', 'n2'], isNarrow: false, isFixed: true },
       { spread: 200, candidates: ['n1', 'n2'], isNarrow: false },
       { spread: 40, candidates: ['n1'], isNarrow: false },
     ])('the range is blamed only if it is narrow and votes split: %j', (row) => {
@@ -59,6 +60,7 @@ describe('elects-a-leader', () => {
       }
       const { text } = run.violations.find(({ rule }) => rule === 'elects-a-leader') ?? {};
       expect(text?.includes('too narrow')).toBe(row.isNarrow);
+      expect(text?.includes('a new random timeout for each election')).toBe(row.isFixed ?? false);
     });
 
     test('long timeouts get six elections, even if that takes more than 3 s', () => {

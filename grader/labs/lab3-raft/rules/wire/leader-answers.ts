@@ -76,7 +76,7 @@ class LeaderAnswerRules extends RulesWithFacts<Context, RunFacts> {
       ? ` transferLeadership was last called ${formatMs(at - transfer.at)} earlier. A transfer ` +
         `ends after ${ELECTION_TIMEOUT_MAX} ms, or when the leader steps down.`
       : '';
-    const answer = `propose returns undefined for the command ${toText(command) || "''"}`;
+    const answer = `propose returns undefined for the command ${toText(command)}`;
     this.#recordDenial(server, event, { rule: 'accepts-proposals', answer, cause });
   }
 

@@ -1,4 +1,5 @@
 /** Pure functions that check a shard map against the previous one. */
+import { shorten } from '#harness';
 import {
   SHARDS,
   type Change,
@@ -14,9 +15,18 @@ export type MapProblem = {
   readonly text: string;
 };
 
+/** Quotes an ID unless it's a plain word: `0` would read as a count, and `g 1` as two IDs. */
+export const formatGroup = (group: GroupId): string => shorten(group);
+
+export const formatGroups = (groups: readonly GroupId[]): string =>
+  groups.map(formatGroup).join(', ');
+
+const formatOwner = (owner: GroupId | null | undefined, none: string): string =>
+  owner === null || owner === undefined ? none : formatGroup(owner);
+
 /** The owners of all shards: `g1 g1 g1 g1 g2 g2 g2 g2`. */
 export const formatOwners = (owners: Owners): string =>
-  owners.map((owner) => owner ?? '-').join(' ');
+  owners.map((owner) => formatOwner(owner, '-')).join(' ');
 
 const countOf = (owners: Owners, groups: readonly GroupId[]): readonly number[] =>
   groups.map((group) => owners.filter((owner) => owner === group).length);
@@ -41,8 +51,8 @@ function findOwnerProblem(after: Owners, groups: readonly GroupId[]): MapProblem
   );
   if (shard === undefined) return undefined;
   const text =
-    `Shard ${shard} is assigned to ${after[shard] ?? 'no group'}, but the groups are ` +
-    `${groups.join(', ') || 'none'}.`;
+    `Shard ${shard} is assigned to ${formatOwner(after[shard], 'no group')}, but the groups are ` +
+    `${formatGroups(groups) || 'none'}.`;
   return { rule: 'shards-have-owners', text };
 }
 
@@ -66,7 +76,9 @@ export function findBalanceProblem(
   const counts = countOf(after, groups);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   if (most - least <= 1) return findExcessMoves(before, after, fewestMoves(before, groups));
-  const [fullest, emptiest] = [most, least].map((count) => groups[counts.indexOf(count)]);
+  const [fullest, emptiest] = [most, least].map((count) =>
+    formatGroup(groups[counts.indexOf(count)] ?? ''),
+  );
   const text =
     `Group ${fullest} has ${most} shards, but group ${emptiest} has ${least}. ` +
     `The owners are ${formatOwners(after)}.`;
@@ -115,12 +127,13 @@ export function findChangeProblem(
         );
   if ('move' in change && after.shards[change.move] !== change.to)
     return fail(
-      `Shard ${change.move} should belong to ${change.to}, ` +
-        `not to ${after.shards[change.move] ?? 'nobody'}.`,
+      `Shard ${change.move} should belong to ${formatGroup(change.to)}, ` +
+        `not to ${formatOwner(after.shards[change.move], 'nobody')}.`,
     );
   if (isDeepEqual(before, after))
     return fail(
-      `The configuration is unchanged, but its groups should be ${Object.keys(groups).join(', ')}.`,
+      'The configuration is unchanged, but its groups should be ' +
+        `${formatGroups(Object.keys(groups))}.`,
     );
   if (after.num !== before.num + 1)
     return fail(
@@ -128,7 +141,7 @@ export function findChangeProblem(
     );
   if (!isDeepEqual(after.groups, groups))
     return fail(
-      `The groups should be ${Object.keys(groups).join(', ')}, each with its servers, but ` +
+      `The groups should be ${formatGroups(Object.keys(groups))}, each with its servers, but ` +
         `${describeDifference('groups', groups, after.groups)}.`,
     );
   return findConfigProblem(before, after);

@@ -10,6 +10,7 @@ import {
   findBalanceProblem,
   findChangeProblem,
   findConfigProblem,
+  formatGroups,
   formatOwners,
   includesChange,
   type MapProblem,
@@ -56,7 +57,7 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
     if (isBalancing) {
       const [before, groups] = args as [Config['shards'], readonly string[]];
       const problem = findBalanceProblem(before, value as Config['shards'], groups);
-      const asked = `balanced(${formatOwners(before)}; ${groups.join(', ')})`;
+      const asked = `balanced(${formatOwners(before)}; ${formatGroups(groups)})`;
       return this.#reportProblem(problem, node, [cite(called, asked), said]);
     }
     const [before, change] = args as unknown as [Config, Change];

@@ -28,6 +28,16 @@ describe('balanced, few-moves, shards-have-owners', () => {
     expect(check('11111111', '11122233', '1234')).toBe('balanced');
   });
 
+  test('quotes the IDs of groups that are not plain words', () => {
+    const owners = ['0', '0', '0', 'g', 'g', 'g1', 'g1', 'g 1'];
+    expect(findBalanceProblem(owners, owners, ['0', 'g', 'g1', 'g 1'])?.text).toBe(
+      'Group "0" has 3 shards, but group "g 1" has 1. The owners are "0" "0" "0" g g g1 g1 "g 1".',
+    );
+    expect(findBalanceProblem(owners, owners, ['g', 'g 1'])?.text).toBe(
+      'Shard 0 is assigned to "0", but the groups are g, "g 1".',
+    );
+  });
+
   test('allows more groups than shards', () => {
     expect(check('11111111', '12345678', '123456789')).toBeUndefined();
     expect(check('12345678', '12345678', '123456789')).toBeUndefined();
