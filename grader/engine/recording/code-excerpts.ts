@@ -3,7 +3,7 @@ import type { Millis, NodeId } from '#harness';
 import type { ViolationEvidence } from './evidence.ts';
 import { describeFrame, listFunctionRuns, type FunctionRun } from './function-runs.ts';
 import type { Effect, Recording, Turn } from './recording.ts';
-import { relateTurns, type Relation } from './related-turns.ts';
+import { findRepeatedRefusal, relateTurns, type Relation } from './related-turns.ts';
 
 /** The code that one node ran for one event. */
 export type CodeExcerpt = {
@@ -29,9 +29,6 @@ const MAX_REPORT_EXCERPTS = 3;
 const findThrow = ({ effects }: Turn): Effect | undefined =>
   effects.find(({ type }) => type === 'bug');
 
-const findCited = ({ effects }: Turn, { proof }: ViolationEvidence): Effect | undefined =>
-  effects.findLast(({ event }) => proof.some((row) => row.event === event));
-
 const countValues = ({ lines }: FunctionRun): number => lines.filter(({ values }) => values).length;
 
 /** Picks the function with the most lines of recorded values, which avoids thin wrappers. */
@@ -40,13 +37,12 @@ const findLongest = (runs: readonly FunctionRun[]): FunctionRun | undefined =>
 
 function createExcerpt(
   recording: Recording,
-  violation: ViolationEvidence,
   [turn, relation]: readonly [Turn, Relation],
+  effect: Effect | undefined,
   runs: readonly FunctionRun[],
 ): CodeExcerpt {
   const stack = findThrow(turn)?.stack.slice(0, MAX_FRAMES) ?? [];
   const frames = stack.flatMap((frame) => describeFrame(recording, turn, frame) ?? []);
-  const effect = findCited(turn, violation);
   const onStack = runs.flatMap((run) => {
     const frame = effect?.stack.find(({ funcIndex }) => funcIndex === run.funcIndex);
     return frame ? [{ ...run, line: frame.line }] : [];
@@ -115,11 +111,16 @@ export function* generateExcerpts(
   const isInLab = (run: FunctionRun): boolean =>
     !recording.functions[run.funcIndex]?.isInDependency;
   const related = relateTurns(recording, violation);
+  const citedEvents = new Set([
+    ...violation.proof.map(({ event }) => event),
+    findRepeatedRefusal(recording, violation)?.event,
+  ]);
   const isSafetyViolation = !recording.isStuck && !recording.turns.some(findThrow);
   for (const isLastPass of [false, true]) {
     if (isLastPass && isSafetyViolation && seen.size > 0) return;
     for (const [turn, relation] of related) {
-      const all = listFunctionRuns(recording, turn, findCited(turn, violation)).filter(
+      const effect = turn.effects.findLast(({ event }) => citedEvents.has(event));
+      const all = listFunctionRuns(recording, turn, effect).filter(
         (run) => isLastPass || recording.blamesDependency || isInLab(run) || findThrow(turn),
       );
       const isRepeated = repeatsCited && !isLastPass && relation === 'cited' && !all.some(isNew);
@@ -127,7 +128,7 @@ export function* generateExcerpts(
       if (runs.length === 0) continue;
       for (const { funcIndex, lines } of runs)
         for (const { line } of lines) seen.add(`${funcIndex}:${line}`);
-      const excerpt = createExcerpt(recording, violation, [turn, relation], runs);
+      const excerpt = createExcerpt(recording, [turn, relation], effect, runs);
       yield { ...excerpt, isRepeated };
       if (excerpt.frames.length > 0) yield* findWriter(recording, turn, excerpt);
     }

@@ -1,5 +1,11 @@
 /** Tracks the calls that were refused, timed out, or got a late reply. Runs in the sandbox. */
-import { describeMessage, type EventOf, type MessageId, type TraceEvent } from '#harness';
+import {
+  describeMessage,
+  nameEvent,
+  type EventOf,
+  type MessageId,
+  type TraceEvent,
+} from '#harness';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { isFields } from '../../kit/values.ts';
 import type { RecordedCalls } from '../host/protocol.ts';
@@ -12,18 +18,21 @@ type Call = {
   outcome: RecordedCalls['outcome'] | 'pending' | 'succeeded';
   /** The lab's label for a refusal, or why the network dropped the request or its reply. */
   reason?: string;
+  reply?: EventOf<'send'>;
 };
+
+type Kit = Pick<LabKit, 'labels' | 'reliableNodes' | 'routineRefusals'>;
 
 const MAX_GROUPS = 500;
 const MAX_TEXT_LENGTH = 80;
 
 export class FailedCalls {
-  readonly #kit: Pick<LabKit, 'labels' | 'reliableNodes'>;
+  readonly #kit: Kit;
   readonly #calls = new Map<string, Call>(); // Keyed by `toCallKey`.
   readonly #byCallId = new Map<unknown, Call>(); // Keyed by the RPC's call ID.
   readonly #byMessage = new Map<MessageId, Call>(); // Has both requests and replies.
 
-  constructor(kit: Pick<LabKit, 'labels' | 'reliableNodes'>) {
+  constructor(kit: Kit) {
     this.#kit = kit;
   }
 
@@ -59,6 +68,7 @@ export class FailedCalls {
       this.#calls.set(key, { request, origin, outcome: 'unanswered' });
     const call = this.#calls.get(key);
     if (call) this.#byMessage.set(id, call);
+    if (call && isReply(message)) call.reply = request;
   }
 
   /** Notes that a call ended. If it is still pending, no reply arrived, so it timed out. */
@@ -74,7 +84,7 @@ export class FailedCalls {
   ): RecordedCalls[] {
     const { describe = describeMessage } = this.#kit.labels;
     const groups = new Map<string, RecordedCalls>();
-    for (const { request, origin, outcome, reason = '' } of this.#calls.values()) {
+    for (const { request, origin, outcome, reason = '', reply } of this.#calls.values()) {
       if (outcome === 'pending' || outcome === 'succeeded' || isIgnored(request)) continue;
       const { node, to, at, message } = request;
       const method = String(isFields(message) && message['method']).slice(0, MAX_TEXT_LENGTH);
@@ -82,7 +92,11 @@ export class FailedCalls {
       const key = JSON.stringify(group);
       const count = (groups.get(key)?.count ?? 0) + 1;
       const text = describe(message).replace(new RegExp(`(?<=^.{${MAX_TEXT_LENGTH}}).+`, 's'), '…');
-      if (count > 1 || groups.size < MAX_GROUPS) groups.set(key, { ...group, count, at, text });
+      const isRoutine = this.#kit.routineRefusals?.includes(reason) ?? false;
+      const refusal = outcome === 'refused' &&
+        reply && { reply: { event: nameEvent(reply), isRoutine } };
+      if (count > 1 || groups.size < MAX_GROUPS)
+        groups.set(key, { ...group, count, at, text, ...refusal });
     }
     return [...groups.values()];
   }

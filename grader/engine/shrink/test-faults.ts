@@ -22,8 +22,8 @@ const EVENTS_PER_FAULT = 200;
 
 export type TestedScript = {
   readonly script: Script;
-  /** The outcome of the run without each fault, in order. Untested faults have no entry. */
-  readonly runsWithoutFault: readonly RunOutcome[];
+  /** The outcome of the run without each fault, in order. Undefined if a fault is untested. */
+  readonly runsWithoutFault: readonly (RunOutcome | undefined)[];
 };
 
 function extendScript(script: Script): Script {
@@ -45,7 +45,7 @@ export async function testFaults(
   reduce: (script: Script) => Promise<Script>,
 ): Promise<TestedScript> {
   const faults = listScriptFaults(script);
-  const runsWithoutFault: RunOutcome[] = [];
+  const runsWithoutFault: (RunOutcome | undefined)[] = [];
   const isTooCostly = trials.isLong || faults.length > MAX_TESTED_FAULTS;
   if (faults.length === 0 || (trials.stopReason && isTooCostly))
     return { script, runsWithoutFault };
@@ -53,6 +53,10 @@ export async function testFaults(
   if (2 * events > MAX_RUN_EVENTS) return { script, runsWithoutFault };
   for (const fault of faults) {
     const rest = removePieces(script, [fault]);
+    if (!trials.hasSetup(rest)) {
+      runsWithoutFault.push(undefined);
+      continue;
+    }
     const run = await trials.runForReport(extendScript(rest));
     if (run && trials.isSameFailure(run) && run.events <= 1.5 * events + EVENTS_PER_FAULT) {
       const accepted = trials.accept(rest, run);

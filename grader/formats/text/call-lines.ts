@@ -1,6 +1,7 @@
 /** Renders a compact list of calls, such as "isMajority(2, 5) → true · stepDown() { role = 0 }". */
 import stringWidth from 'string-width';
 import type { Binding, FunctionRun } from '../../engine/recording/function-runs.ts';
+import { fitText } from './function-lines.ts';
 import { truncateLine } from './grade-lines.ts';
 import type { TerminalStyle } from './terminal-style.ts';
 
@@ -12,6 +13,8 @@ const MAX_CALLS = 60;
 const INDENT = ' '.repeat(6);
 
 const hasResult = ({ results }: FunctionRun): boolean => results.some((one) => one !== 'undefined');
+const listLasting = ({ writes }: FunctionRun): Binding[] =>
+  writes.filter(({ isMinor }) => !isMinor);
 
 function formatCall(run: FunctionRun, [maxArgument, maxResult]: Limits): string {
   const join = (values: readonly string[], maxLength: number): string | undefined => {
@@ -38,22 +41,52 @@ function formatCall(run: FunctionRun, [maxArgument, maxResult]: Limits): string 
   ].join(' ');
 }
 
+/** Cutting a row is harmless if at least this much of its last write is left. */
+const MIN_WRITE_LENGTH = 20;
+
+/**
+ * Formats a call in `room` columns, by leaving out its minor writes and shortening its values. If
+ * its lasting writes still don't fit, the result has room for two rows.
+ */
+function fitCall(run: FunctionRun, limits: Limits, room: number): string {
+  // Of several assignments to one field, only the last one counts.
+  const lasting = listLasting(run).filter(
+    ({ name }, i, all) => all.findLastIndex((other) => other.name === name) === i,
+  );
+  const omitted = { name: '…', values: [] };
+  const isShorter = lasting.length > 0 && lasting.length < run.writes.length;
+  const brief = isShorter ? { ...run, writes: [omitted, ...lasting] } : run;
+  const forms = LIMITS.slice(LIMITS.indexOf(limits)).flatMap((one) =>
+    [run, brief].map((version) => formatCall(version, one)),
+  );
+  const shortest = formatCall(brief, SHORTEST);
+  if (shortest.length <= room) return forms.find((form) => form.length <= room) ?? shortest;
+  const beforeLast = formatCall({ ...brief, writes: brief.writes.slice(0, -1) }, SHORTEST);
+  if (lasting.length === 0 || beforeLast.length + MIN_WRITE_LENGTH <= room)
+    return truncateLine(shortest, room);
+  const roomy = formatCall(brief, [20, 70]);
+  return roomy.length <= 2 * room - MIN_WRITE_LENGTH ? roomy : shortest;
+}
+
 /** Puts as many calls on each row as fit. */
 function packCalls(label: string, calls: readonly string[], width: number): string[] {
-  const rows = calls.slice(0, 1).map((call) => `    ${label}: ${call}`);
+  const wrap = (text: string, indent: string): string[] =>
+    stringWidth(indent + text) <= width ? [indent + text] : fitText(text, width, indent);
+  const rows = calls.slice(0, 1).flatMap((call) => wrap(`${label}: ${call}`, '    '));
   for (const call of calls.slice(1)) {
     const joined = `${rows.at(-1)} · ${call}`;
     if (stringWidth(joined) <= width) rows[rows.length - 1] = joined;
-    else rows.push(INDENT + call);
+    else rows.push(...wrap(call, INDENT));
   }
-  return rows.map((row) => truncateLine(row, width));
+  return rows;
 }
 
 /**
  * Ranks a call for omission when the list is too long. Getters are omitted first, then calls with
- * no result, then small functions that run repeatedly.
+ * no result, then small functions that run repeatedly. Calls that change lasting state go last.
  */
 function getOmissionOrder(run: FunctionRun): number {
+  if (listLasting(run).length > 0) return 4;
   if (run.writes.length > 0) return 3;
   if (run.parameters.length === 0 && run.callCount > 0) return 0;
   if (!hasResult(run)) return 1;
@@ -73,11 +106,9 @@ export function callLines(
   const all = runs.filter(({ isWrapper }) => !isWrapper);
   let listed = all.slice(0, MAX_CALLS);
   const render = (limits: Limits): string[] => {
-    const calls = listed.map((run, i) => {
-      const room = width - INDENT.length - (i === 0 ? label.length : 0);
-      const forms = LIMITS.slice(LIMITS.indexOf(limits)).map((one) => formatCall(run, one));
-      return forms.find((form) => form.length <= room) ?? formatCall(run, SHORTEST);
-    });
+    const calls = listed.map((run, i) =>
+      fitCall(run, limits, width - INDENT.length - (i === 0 ? label.length : 0)),
+    );
     const more = all.length - listed.length;
     return packCalls(label, more > 0 ? [...calls, `${more} more`] : calls, width);
   };

@@ -5,6 +5,7 @@ import { createDefineScenario } from '../../../kit/own-test.ts';
 import { hasFinalCheck } from '../../../kit/scenario.ts';
 import { runFinalCheck } from './final-check.ts';
 import { keepCopies } from './setup.ts';
+import { findSetup } from './find-setup.ts';
 import { findStates } from './find-states.ts';
 import { labels } from './labels.ts';
 import { createBankBoot } from './boot.ts';
@@ -42,5 +43,6 @@ export const kit: LabKit = {
   createMessageNamer: createMessageNamer,
   allowsMalformedMessages: true,
   labels,
+  findSetup,
   findStates,
 };

@@ -60,10 +60,14 @@ function describe(message: Plain): string {
   return reply ? describeReply(reply) : (describePreVote(message) ?? describeMessage(message));
 }
 
+const NO_VOTE = 'voteGranted: false';
+const NO_MATCH = 'success: false';
+export const RAFT_REFUSALS: readonly string[] = [NO_VOTE, NO_MATCH];
+
 function describeRefusal(message: Plain): string | undefined {
   const body = parseReply(message);
-  if (body?.method === 'RequestVote' && !body.reply.voteGranted) return 'voteGranted: false';
-  return body?.method === 'AppendEntries' && !body.reply.success ? 'success: false' : undefined;
+  if (body?.method === 'RequestVote' && !body.reply.voteGranted) return NO_VOTE;
+  return body?.method === 'AppendEntries' && !body.reply.success ? NO_MATCH : undefined;
 }
 
 /** Formats a call from the service, such as `propose x7`. */

@@ -1,4 +1,5 @@
 /** The API for Lab 4's scenarios, imported as `#kit/lab4`. */
+import { RAFT_REFUSALS } from '#kit/lab3';
 import { tryRaftSteps } from '../../lab3-raft/story/step-trial.ts';
 import { findMissingField } from '../rules/wire/wire-rules.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
@@ -110,6 +111,7 @@ export const kit: LabKit = {
   createBoot: createKvBoot,
   stepTrials: { lab3: tryRaftSteps },
   createMessageNamer,
+  routineRefusals: [...RAFT_REFUSALS, 'not-leader'],
   findMissingField,
   labels,
   findStates,

@@ -91,6 +91,7 @@ testAnswers('lab1', [
     mistake: 'finds an inherited intent',
     from: 'findOwn(intents, name)',
     to: 'intents[name]',
+    needsSetup: true,
   },
   {
     step: 'D1',

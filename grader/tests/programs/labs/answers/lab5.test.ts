@@ -55,6 +55,7 @@ testAnswers('lab5', [
     mistake: 'asks only the first server',
     from: 'place % servers.length',
     to: '0',
+    needsSetup: true,
   },
   {
     step: 'B2',

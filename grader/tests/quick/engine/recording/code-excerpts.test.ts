@@ -8,7 +8,12 @@ type Step = Partial<Turn> & { readonly node: string; readonly name: string };
  * Selects excerpts from a fake recording in which each step runs a separate function, 1 ms apart. A
  * function named `raft` is marked as belonging to an earlier lab.
  */
-function select(steps: readonly Step[], changes: Partial<Recording> = {}, at = steps.length - 1) {
+function select(
+  steps: readonly Step[],
+  changes: Partial<Recording> = {},
+  at = steps.length - 1,
+  proof = [],
+) {
   const recording: Recording = {
     functions: steps.map(({ name }) => ({
       name,
@@ -29,7 +34,7 @@ function select(steps: readonly Step[], changes: Partial<Recording> = {}, at = s
     isStuck: false,
     ...changes,
   };
-  const violation = { node: 'n1', at, proof: [] };
+  const violation = { node: 'n1', at, proof };
   return {
     report: selectReportCode(recording, violation).map(({ main }) => main?.name),
     hints: [...generateExcerpts(recording, violation)].map(({ main }) => main?.name),
@@ -67,4 +72,36 @@ test('an earlier lab is shown only for its own rule, a stall, or if nothing else
   expect(select(steps, { isStuck: true }).hints).toEqual(['apply', 'raft']);
   expect(select(steps.slice(1)).hints).toEqual(['raft']);
   expect(select(steps, { blamesDependency: true }).report).toEqual(['raft']);
+});
+
+const causing = (event: string, type: string, at: number) => [{ event, type, at, stack: [] }];
+
+test('a stall shows the code behind a repeated refusal, and an unusual one comes first', () => {
+  const steps = [
+    { node: 'n2', name: 'giveUp', effects: causing('unknown', 'send', 0) },
+    { node: 'n3', name: 'redirect', effects: causing('not-leader', 'send', 1) },
+    { node: 'n1', name: 'retry', cause: { event: 'e', text: 'n1 ← n3' } },
+  ];
+  const report = (count: number) => {
+    const failedCalls = [
+      { at: 1, count: 50, reply: { event: 'not-leader', isRoutine: true } },
+      { at: 0, count, reply: { event: 'unknown', isRoutine: false } },
+    ];
+    return select(steps, { isStuck: true, failedCalls }, 9).report;
+  };
+  expect(report(3)).toEqual(['giveUp', 'retry']);
+  expect(report(1)).toEqual(['retry', 'redirect']);
+});
+
+test("a cited event comes before the code behind a client's earlier result", () => {
+  const steps = [
+    { node: 'n2', name: 'append' },
+    { node: 'n1', name: 'route', sender: 0, effects: causing('appended', 'return', 1) },
+    { node: 'n3', name: 'install', effects: causing('installed', 'send', 2) },
+  ];
+  const proof = [
+    { node: 'n1', at: 1, event: 'appended' },
+    { node: 'n3', at: 2, event: 'installed' },
+  ];
+  expect(select(steps, {}, 9, proof).report).toEqual(['install', 'route', 'append']);
 });
