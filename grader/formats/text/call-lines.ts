@@ -83,14 +83,16 @@ function packCalls(label: string, calls: readonly string[], width: number): stri
 
 /**
  * Ranks a call for omission when the list is too long. Getters are omitted first, then calls with
- * no result, then small functions that run repeatedly. Calls that change lasting state go last.
+ * no result, then small functions that run repeatedly. Predicates and calls that change lasting
+ * state go last.
  */
 function getOmissionOrder(run: FunctionRun): number {
   if (listLasting(run).length > 0) return 4;
   if (run.writes.length > 0) return 3;
   if (run.parameters.length === 0 && run.callCount > 0) return 0;
   if (!hasResult(run)) return 1;
-  return run.callCount > 1 && run.lines.length <= 2 ? 2 : 3;
+  if (run.callCount > 1 && run.lines.length <= 2) return 2;
+  return run.results.some((result) => result === 'true' || result === 'false') ? 4 : 3;
 }
 
 /**
