@@ -10,16 +10,18 @@ import type { TaskRunner } from '../host/host-pool.ts';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import type { StudentSource } from '../recording/recording.ts';
 import { findNeededSteps, isFileOf, type MissingStep } from './dependency-labs.ts';
-
-const MARK = /\bTODO:? ([A-E]\d)\b|\btodo\(['"]([A-E]\d)['"]\)/;
+import { listStepMarks } from './step-marks.ts';
 
 const listMarkedSteps = (lab: Lab, { files }: StudentSource): MissingStep[] =>
   files.flatMap((source) => {
     if (!source || !isFileOf(lab, source.file)) return [];
     return source.lines.flatMap((text, index) => {
-      const [, inComment, step = inComment] = MARK.exec(text) ?? [];
       const place = { file: source.file, line: index + 1, column: 1, name: '' };
-      return step === undefined ? [] : { lab, step, place };
+      return listStepMarks(new Map([[source.file, text]])).map(({ step }) => ({
+        lab,
+        step,
+        place,
+      }));
     });
   });
 
