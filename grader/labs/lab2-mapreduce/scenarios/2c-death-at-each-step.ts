@@ -13,7 +13,7 @@ async function failOneTask(
   await story.finishJob();
 }
 
-/** Each of these cases targets every fourth kind of message or save, so four runs cover them all. */
+/** Each case targets every fourth kind of message or save, so four runs cover them all. */
 const everyFourthKind = (ordinals: string, seed: number) => ({
   seeds: [seed, seed + 4, seed + 8],
   every: 16,

@@ -2,8 +2,8 @@ import { defineScenario, drawTimedJob, finishWithoutRescue, type MapReduceStory 
 
 /**
  * A map task must stay completed while its slow copy keeps running. There are many workers, because
- * one that has the output can repeat the task for free. With two rounds of map tasks, the time limit
- * leaves a correct program several seconds to spare.
+ * one that has the output can repeat the task for free. With two rounds of map tasks, the time
+ * limit leaves a correct program several seconds to spare.
  */
 async function outlastReduces(story: MapReduceStory): Promise<void> {
   const job = drawTimedJob(story.dice, Array<number>(14).fill(3000), 56, 12);

@@ -9,7 +9,7 @@ import {
   raftDecisions,
   type Decisions,
 } from '../../../../../solutions/lab3-raft/raft-decisions.ts';
-import { PipeliningLeadership } from '../part-b/choice-sends-new-entries.ts';
+import { PipeliningLeadership } from '../../mutants/shared/pipelining-leadership.ts';
 
 /**
  * C3's hint: "don't resend entries that are in flight to a follower until the next heartbeat. If

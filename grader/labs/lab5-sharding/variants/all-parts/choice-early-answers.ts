@@ -4,7 +4,7 @@
  */
 import type { Millis, NodeId, Plain } from '#harness';
 import type { Raft } from '#lab3';
-import { DEADLINE, start as kvNode, type Clerk, type ClientRequestArgs } from '#lab4';
+import type { Clerk, ClientRequestArgs } from '#lab4';
 import { startWith } from '../../../../../labs/lab5-sharding/node.ts';
 import {
   decisionKey,
@@ -23,6 +23,8 @@ import { ShardGroup } from '../../../../../solutions/lab5-sharding/group.ts';
 import { parts } from '../../../../../solutions/lab5-sharding/index.ts';
 import { formatId } from '../../../../../solutions/lab5-sharding/locks.ts';
 import { TransactionalClerk } from '../../../../../solutions/lab5-sharding/transactions.ts';
+
+const RELEASE_WITHIN: Millis = 10_000;
 
 /** B1: "You may check on arrival as well, but only on a leader that has applied an entry". */
 const createGroup: CreateGroup = (env, group, _directory, createRaft) => {
@@ -112,12 +114,17 @@ class EarlyController extends ShardController {
   }
 }
 
+/** Exposes a Lab 4 clerk that nothing else uses. */
+class Directory extends Configs {
+  readonly clerk: Clerk = this.directory;
+}
+
 class EarlyClerk extends TransactionalClerk {
   readonly #recorder: Clerk;
 
   constructor(env: ClientEnv, directory: readonly NodeId[]) {
     super(env, directory);
-    this.#recorder = kvNode.createClerk(env, directory);
+    this.#recorder = new Directory(env, directory).clerk;
   }
 
   protected override async attempt(
@@ -142,7 +149,7 @@ class EarlyClerk extends TransactionalClerk {
     }
     // D1: `transact` may return `unknown` "if a session has expired", but must release its locks.
     this.env.spawn('release the locks', async () => {
-      const until = this.env.now() + DEADLINE;
+      const until = this.env.now() + RELEASE_WITHIN;
       const decision = await this.decide(id, false, until);
       if (decision) await tellAll(decision.commit, until);
     });

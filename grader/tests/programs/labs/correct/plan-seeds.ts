@@ -24,7 +24,7 @@ export function planSeeds(cases: Cases | undefined, variantCount: number): numbe
   ]);
 }
 
-/** Chooses the seeds of a scenario's last alternate, which runs the cases that no variant reaches. */
+/** Chooses the seeds of a scenario's last alternate, to run the cases that no variant reaches. */
 export function planLastAlternate(cases: Cases | undefined, variantCount: number): number[] {
   const left = listLateSeeds(cases, ALTERNATE_SEEDS).slice(2 * variantCount);
   return Array.from({ length: ALTERNATE_SEEDS }, (_, i) => left[ALTERNATE_SEEDS - 1 - i] ?? i + 1);
