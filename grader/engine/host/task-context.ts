@@ -2,6 +2,8 @@ import type { LabKit, NodeProgram } from '../../kit/lab-kit.ts';
 import type { Scenario } from '../../kit/scenario.ts';
 import type { Print } from '../run/print-log.ts';
 import type { RunOptions } from '../run/run.ts';
+import type { BoardTask } from './board-task.ts';
+import type { ResultOf } from './protocol.ts';
 
 /** Everything that a host (a sandboxed worker) provides to a task. */
 export type TaskContext = {
@@ -14,4 +16,6 @@ export type TaskContext = {
   readonly sendPrint?: (print: Print) => void;
   /** Returns the host's resident memory in bytes. Only on platforms that can measure it. */
   readonly measureMemory?: () => number;
+  /** Only the hosts behind the editor's board have this. */
+  readonly playBoard?: (task: BoardTask, context: TaskContext) => Promise<ResultOf<BoardTask>>;
 };

@@ -85,6 +85,7 @@ export const STUDENT_COMMANDS = {
     examples: [
       ['lab1', 'the first run, with a pointer to the next'],
       ['lab1 -- --story ghost', 'a specific run'],
+      ['lab3 -- --by-hand', 'break your own code, move by move'],
     ],
     flags: {
       solution,
@@ -92,8 +93,17 @@ export const STUDENT_COMMANDS = {
       'like-node': likeNode,
       story: { value: 'ID', description: 'play this story' },
       all: { description: 'also show nodes and messages that the story normally hides' },
+      'by-hand': { description: 'be the network for your Lab 1, 3 or 4, in a browser' },
     },
-    conflicts: [ONE_PROGRAM, LIKE_NODE_NEEDS_ENTRY],
+    conflicts: [
+      ONE_PROGRAM,
+      LIKE_NODE_NEEDS_ENTRY,
+      {
+        flag: 'by-hand',
+        allowsOnly: [],
+        describe: (other) => `--by-hand runs your files in labs/, so use it without --${other}.`,
+      },
+    ],
   }),
   cluster: declareCommand({
     purpose: 'Run your code as real processes that you can kill or partition.',

@@ -4,6 +4,7 @@ import type { Lab, Step } from '../../../kit/manifest.ts';
 import { renderAnswerOffer } from '../../answers/answer-offer.ts';
 import type { SitePage } from '../../course.ts';
 import { FIRST_MINUTES } from '../../first-minutes.ts';
+import { BOARD_LABS } from '../../game/own/guess-written-step.ts';
 import { linkGlossary } from '../../glossary-links.ts';
 import { html, Html } from '../../html.ts';
 import type { SiteLinks } from '../../links.ts';
@@ -56,6 +57,8 @@ function renderSteps({ parts }: Lab): Html {
   </fieldset>`;
 }
 
+const BOARD_TAB = html`<button type="button" id="show-board">Break it</button>`;
+
 function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rules: Html): Html {
   const findPart = ({ title }: Section): string | undefined => /^Part ([A-Z])\b/.exec(title)?.[1];
   const parts = sections.filter((one) => findPart(one) !== undefined);
@@ -68,6 +71,7 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
       <button type="button" id="show-lab">What is given</button>
       <button type="button" id="show-rules">Rules</button>
       <button type="button" id="show-run">The run</button>
+      ${BOARD_LABS.includes(lab.id) ? BOARD_TAB : undefined}
       <select id="scenario" aria-label="Scenario"></select>
     </div>
     ${renderSteps(lab)}
@@ -84,6 +88,7 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
     <div class="text" id="lab" tabindex="0">${others.map(({ content }) => content)}</div>
     <div class="text" id="rules" tabindex="0">${rules}</div>
     <div id="run" hidden><div id="stage"></div></div>
+    <div id="board" hidden></div>
   </section>`;
 }
 

@@ -27,7 +27,7 @@ function readOriginal(file: string): string {
   return text;
 }
 
-function readLab(lab: Lab): EditorLab {
+export function readLab(lab: Lab): EditorLab {
   const { id, folder, title, parts, given, lower } = lab;
   const read = (names: readonly string[]): Files =>
     Object.fromEntries(
@@ -44,7 +44,7 @@ function readLab(lab: Lab): EditorLab {
 }
 
 /** Reads the student's source files for a lab. Returns [] if they are all unedited skeletons. */
-function readOwnFiles(lab: Lab): [string, string][] {
+export function readOwnFiles(lab: Lab): [string, string][] {
   const folder = labFolder(lab);
   const all = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true }) : [];
   const files = all

@@ -25,7 +25,7 @@ type Watch = NonNullable<Parameters<PageGrader['grade']>[1]>;
 const MAX_STOP_MS = 3000;
 
 /** Loads a worker's source code through a script tag. Resolves to undefined on failure. */
-function loadText(assets: string, name: string): Promise<string | undefined> {
+export function loadText(assets: string, name: string): Promise<string | undefined> {
   const script = Object.assign(document.createElement('script'), { src: `${assets}${name}.js` });
   return new Promise((resolve) => {
     script.onload = script.onerror = () => {

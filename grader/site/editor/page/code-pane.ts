@@ -54,10 +54,13 @@ export class CodePane {
     this.onOpen();
   }
 
-  /** Highlights the lines that ran and scrolls to the first. Skips files edited since the run. */
-  mark(marks: readonly LineMark[], files: Files): void {
+  /**
+   * Highlights the lines that ran, and scrolls to the first unless `isQuiet`. Skips files edited
+   * since the run.
+   */
+  mark(marks: readonly LineMark[], files: Files, isQuiet = false): void {
     [this.#marks, this.#marked] = [marks, files];
-    const main = marks.find(({ file }) => this.#isUnchanged(file));
+    const main = isQuiet ? undefined : marks.find(({ file }) => this.#isUnchanged(file));
     if (main) this.open(main.file);
     this.#drawMarks();
     // Scroll in the next frame, after a newly opened file has restored its old scroll position.

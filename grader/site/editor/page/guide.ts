@@ -13,8 +13,11 @@ import { button, createPiece, find, html, type Act } from './elements.ts';
 import { takeStepSections } from './step-sections.ts';
 import { setStepUrl } from './step-url.ts';
 
-type Tab = 'step' | 'lab' | 'rules' | 'run';
-const TABS: readonly Tab[] = ['step', 'lab', 'rules', 'run'];
+type Tab = 'step' | 'lab' | 'rules' | 'run' | 'board';
+/** Only some labs have a board. */
+const TABS = (['step', 'lab', 'rules', 'run', 'board'] as const).filter((tab) =>
+  document.getElementById(`show-${tab}`),
+);
 
 function replaceCommand(code: Element, place: EditorContext, act: Act): void {
   const piece = parseCommand(code.textContent, place);
@@ -204,6 +207,7 @@ export class Guide {
       find(tab).hidden = tab !== shown;
       find(`show-${tab}`).ariaPressed = String(tab === shown);
     }
+    if (this.step && shown !== 'board') setStepUrl(this.step);
     this.onTab(shown);
   }
 

@@ -66,7 +66,9 @@ export class Ring {
     const buttons = links.flatMap(({ a, b, name, from, to }) =>
       offer(a, b).map((one) => {
         one.className = cuts.has(name) ? 'scissors cut' : 'scissors';
-        return put(one, findBetween(from, to, 0.5));
+        // A square's two diagonals cross in the middle, so their buttons go nearer to one end.
+        const isDiagonal = nodes.length === 4 && nodes.indexOf(b) - nodes.indexOf(a) === 2;
+        return put(one, findBetween(from, to, isDiagonal ? 0.68 : 0.5));
       }),
     );
     const cut = links.filter(({ name }) => cuts.has(name));

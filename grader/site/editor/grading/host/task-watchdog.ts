@@ -11,12 +11,16 @@ import type { RunPlace } from './host-messages.ts';
 /** Measuring CPU time uses a whole core, so wait until there's been no heartbeat for this long. */
 const MAX_UNMEASURED_MS = 700;
 
+/** A player is waiting for the board, and no grade depends on it, so a stall ends sooner there. */
+const MAX_BOARD_STALL_MS = 1000;
+
 /** Tracks a running task against its time limits. It has no timer; the caller supplies the time. */
 export class TaskWatchdog {
   /** The number of seeds that the task has finished. */
   done = 0;
   readonly #began: number;
   readonly #maxCpuMs: number;
+  readonly #maxStallMs: number;
   #lastBeat: number;
   #place: RunPlace = { node: '', events: 0, at: 0 };
   /** The latest stack sample from the stalled event, if any. */
@@ -28,6 +32,7 @@ export class TaskWatchdog {
   constructor(task: Task, now: number) {
     this.#began = this.#lastBeat = now;
     this.#maxCpuMs = ('maxCpuMs' in task && task.maxCpuMs) || MAX_CPU_MS;
+    this.#maxStallMs = task.type === 'board' ? MAX_BOARD_STALL_MS : HANG_TIMEOUT_MS;
   }
 
   noteBeat(place: RunPlace, now: number): void {
@@ -69,7 +74,7 @@ export class TaskWatchdog {
     if (this.#isSilent(now)) this.#silentCpuMs += ms;
     if (this.#isLate(now)) this.#lateCpuMs += ms;
     const where = { ...this.#place, stack: this.#stack ?? '' };
-    if (this.#silentCpuMs <= HANG_TIMEOUT_MS)
+    if (this.#silentCpuMs <= (this.isStalled ? this.#maxStallMs : HANG_TIMEOUT_MS))
       return this.#lateCpuMs > this.#allowedMs
         ? { kind: 'slow', ...where, limit: this.#allowedMs }
         : undefined;
@@ -77,6 +82,6 @@ export class TaskWatchdog {
     // name a node, because the last known node may be from an earlier event.
     return this.#stack === undefined
       ? { kind: 'slow', ...where, node: '', limit: HANG_TIMEOUT_MS }
-      : { kind: 'hung', ...where, limit: HANG_TIMEOUT_MS };
+      : { kind: 'hung', ...where, limit: this.#maxStallMs };
   }
 }

@@ -1,0 +1,40 @@
+import { html } from '../../../viewer/page/dom.ts';
+
+const COMMON = [
+  'You are the network, and your own code runs on every node. Nothing here is graded.',
+  'No message arrives until you deliver it. Next (→) delivers all that are in flight, and Back ' +
+    '(←) takes a move back. The scissors cut a link.',
+  'Clocks stand still. Timer runs one node’s clock until that node sends something. Only timers ' +
+    'of up to 20 ms fire by themselves.',
+];
+
+const RAFT =
+  'A server that has just heard from a leader may ignore a candidate. If so, fire its timer too.';
+
+/** For each lab: a first move, and more about its board. */
+const LABS: Readonly<Record<string, readonly [opening: string, ...more: string[]]>> = {
+  lab1: ['Press Deposit 10 to make a call.', 'The bank’s card shows what is on its disk.'],
+  lab3: [
+    'Press Timer on a server to start an election.',
+    RAFT,
+    'The cards are inferred from messages and disks. To see your variables, look at the lines ' +
+      'that ran.',
+  ],
+  lab4: [
+    'Make a call to begin.',
+    'Raft’s messages and heartbeats pass by themselves, unless you cut their link. To change the ' +
+      'leader, fire another server’s timer.',
+    RAFT,
+    'Logs and roles are inferred from messages and disks. “peek” is what your server returns.',
+  ],
+};
+
+export const describeOpening = (lab: string): string => LABS[lab]?.[0] ?? '';
+
+export const createHelp = (lab: string): HTMLElement =>
+  html(
+    'details',
+    { class: 'help' },
+    html('summary', {}, 'How to play'),
+    ...[...COMMON, ...(LABS[lab]?.slice(1) ?? [])].map((text) => html('p', {}, text)),
+  );

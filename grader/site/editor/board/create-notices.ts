@@ -1,0 +1,83 @@
+/** Tells the player what their moves have done to the program. */
+import { button, html } from '../../../viewer/page/dom.ts';
+import type { Finding, OwnBoard } from '../../game/own/own-board.ts';
+import type { BoardHost } from './board-host.ts';
+import type { BoardAnswer } from './board-messages.ts';
+import { createPlace } from './turn-list.ts';
+
+const createBox = (kind: string, ...content: readonly (Node | string)[][]): HTMLElement =>
+  html('div', { class: `finding ${kind}` }, ...content.map((line) => html('p', {}, ...line)));
+
+const nameRule = ({ rule, move }: Finding): HTMLElement =>
+  html('small', {}, rule === 'lost-deposit' ? ` (move ${move})` : ` (${rule}, move ${move})`);
+
+function createHarm(harm: Finding): HTMLElement {
+  const { headline, text, expectedUntil } = harm;
+  const lines = [[html('strong', {}, headline)], [text, nameRule(harm)]];
+  if (!expectedUntil) return createBox('harm', ...lines);
+  const excuse =
+    'This need not be a bug yet: your program has to survive these moves only from step ' +
+    `${expectedUntil} on.`;
+  return createBox('expected', ...lines, [excuse]);
+}
+
+function createWarning(warning: Finding, hasHarm: boolean): HTMLElement {
+  const { node, headline, text } = warning;
+  const lead = html('b', {}, `${hasHarm ? 'Along the way, ' : ''}${node} broke a rule: `);
+  const prompt = hasHarm ? [] : [['No client has been harmed yet. Can you make it matter?']];
+  return createBox('warning', [lead, headline], [text, nameRule(warning)], ...prompt);
+}
+
+function createProblem(answer: BoardAnswer, host: BoardHost, build: () => void): HTMLElement[] {
+  const { problem, needsBundler, isUnbuilt, board } = answer;
+  if (!problem) return [];
+  const { text, place } = problem;
+  const source = place && host.read().files[place.file]?.split('\n')[place.line - 1]?.trim();
+  const quote = place ? [[createPlace(place, host), ' ', html('code', {}, source ?? '')]] : [];
+  const advice = [
+    isUnbuilt ? 'Your moves will be replayed once it builds. ' : '',
+    !isUnbuilt && board?.played ? 'Edit your code, or take the move back.' : '',
+    needsBundler ? button('Try the full compiler (5 MB)', build) : '',
+  ];
+  return [createBox('problem', [html('strong', {}, text)], ...quote, advice)];
+}
+
+/**
+ * Describes a replay on changed code. It never says that a bug is fixed: an edit can defeat one
+ * sequence of moves and leave the bug.
+ * @param before the board before the edit
+ */
+function describeReplay(board: OwnBoard, before: OwnBoard | undefined): string {
+  const { played, skipped, halt } = board;
+  const isGone = before?.harm ? !board.harm : before?.warning && !board.warning && !board.harm;
+  const moves = `${played} ${played === 1 ? 'move' : 'moves'}`;
+  return [
+    before && played > 0 && `Replayed ${moves} on your changed code.`,
+    skipped > 0 &&
+      `${skipped} of the moves ${skipped === 1 ? 'was' : 'were'} skipped as no longer possible.`,
+    isGone &&
+      !halt &&
+      `They no longer ${before?.harm ? 'do that harm' : 'break that rule'}, but other moves ` +
+        'still might. Grade your code to test it.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** @param build builds the code with the full bundler */
+export function createNotices(
+  answer: BoardAnswer,
+  beforeEdit: OwnBoard | undefined,
+  host: BoardHost,
+  build: () => void,
+): HTMLElement[] {
+  const { harm, warning } = answer.board ?? {};
+  const replay = answer.board && describeReplay(answer.board, beforeEdit);
+  const isStopped = answer.problem !== undefined;
+  return [
+    ...createProblem(answer, host, build),
+    ...(harm ? [createHarm(harm)] : []),
+    ...(warning && !isStopped ? [createWarning(warning, harm !== undefined)] : []),
+    ...(replay && !isStopped ? [createBox('replay', [replay])] : []),
+  ];
+}

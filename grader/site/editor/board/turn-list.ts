@@ -1,0 +1,87 @@
+/** Lists the student's code that ran in the last move: one entry for each event that it handled. */
+import type { Recording, Turn } from '../../../engine/recording/recording.ts';
+import { describeTurn, listEffects, toFileName } from '../../../engine/recording/turn-listing.ts';
+import { CodePanel } from '../../../viewer/page/code-panel.ts';
+import { button, html } from '../../../viewer/page/dom.ts';
+import { listLineMarks } from '../../../viewer/run/line-marks.ts';
+import type { SourceLine } from '../../game/own/play-board.ts';
+import type { Files } from '../editor-data.ts';
+import type { BoardHost } from './board-host.ts';
+
+/** Names a line. In the editor, it's a button that goes there. */
+export function createPlace({ file, line }: SourceLine, { editor }: BoardHost): HTMLElement {
+  const text = `${toFileName(file)}:${line}`;
+  const attributes = { class: 'place', title: `${file}:${line}` };
+  return editor
+    ? button(text, () => editor.goTo(file, line), attributes)
+    : html('span', attributes, text);
+}
+
+const hasEffect = (turn: Turn, type?: string): boolean =>
+  listEffects(turn).some((effect) => effect.type === (type ?? effect.type));
+
+export class TurnList {
+  readonly #list = html('ol');
+  readonly element = html(
+    'section',
+    { class: 'turns', 'aria-label': 'Your code in the last move' },
+    html('h2', {}, 'Your code in the last move'),
+    this.#list,
+  );
+  readonly #host: BoardHost;
+  readonly #panel: CodePanel | undefined;
+
+  constructor(host: BoardHost) {
+    this.#host = host;
+    this.#panel = host.editor ? undefined : new CodePanel(host.lab);
+    if (this.#panel) this.element.append(this.#panel.element);
+  }
+
+  /** @param node the node whose code to show first, if any of it ran */
+  show(recording: Recording | undefined, files: Files, isQuiet: boolean, node?: string): void {
+    const { turns = [] } = recording ?? {};
+    if (!recording || turns.length === 0) {
+      this.#list.replaceChildren(html('li', { class: 'none' }, 'None of your code ran.'));
+      this.#panel?.element.replaceChildren();
+      return this.#host.editor?.mark([], files, true);
+    }
+    const choose = (turn: Turn, staysPut: boolean): void => {
+      for (const [i, title] of titles.entries()) title.ariaPressed = String(turns[i] === turn);
+      const events = new Set(turn.effects.map(({ event }) => event));
+      const row = {
+        turns: [turn],
+        events,
+        waitingNodes: [],
+        earlier: [],
+        isBeforeRecording: false,
+      };
+      this.#panel?.show(recording, row);
+      this.#host.editor?.mark(listLineMarks(recording, row, this.#host.lab), files, staysPut);
+    };
+    const titles = turns.map((turn) =>
+      button(describeTurn(turn), () => choose(turn, false), { title: 'Show these lines' }),
+    );
+    this.#list.replaceChildren(
+      ...turns.map((turn, i) =>
+        html('li', {}, titles[i] ?? '', ...this.#createEffects(recording, turn)),
+      ),
+    );
+    const first =
+      turns.find((turn) => hasEffect(turn, 'bug')) ??
+      turns.findLast((turn) => turn.node === node && hasEffect(turn)) ??
+      turns.find((turn) => hasEffect(turn)) ??
+      turns.find(({ cause }) => cause) ??
+      turns[0];
+    if (first) choose(first, isQuiet);
+  }
+
+  #createEffects(recording: Recording, turn: Turn): HTMLElement[] {
+    const effects = turn.effects.filter(({ type }) => type !== 'durable' && type !== 'bug');
+    return effects.flatMap(({ type, text, stack: [frame] }) => {
+      const file = frame && recording.functions[frame.funcIndex]?.file;
+      if (!frame || !file) return type === 'say' ? html('p', { class: type }, text) : [];
+      const place = createPlace({ file, line: frame.line }, this.#host);
+      return html('p', { class: type }, text, ' ', place);
+    });
+  }
+}

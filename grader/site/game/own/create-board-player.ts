@@ -1,0 +1,33 @@
+import type { BoardTask } from '../../../engine/host/board-task.ts';
+import type { TaskContext } from '../../../engine/host/task-context.ts';
+import { formatMove, MAX_MOVES } from './own-board.ts';
+import { OwnGame } from './own-game.ts';
+import type { CreateOwnLab } from './own-lab.ts';
+
+type Played = BoardTask & Pick<TaskContext, 'program'> & { readonly game: OwnGame };
+
+/** Whether the task only adds moves. An interruption changes the move before it. */
+const isContinued = (played: BoardTask, { step, moves }: BoardTask): boolean =>
+  step === played.step &&
+  moves.length > played.moves.length &&
+  moves[played.moves.length]?.do !== 'interrupt' &&
+  played.moves.every((move, i) => moves[i] && formatMove(move) === formatMove(moves[i]));
+
+/**
+ * Creates a host's handler for board tasks. It keeps the last game running, so that a new move
+ * costs the same however many came before it. Anything else replays the game from the start.
+ */
+export function createBoardPlayer(createLab: CreateOwnLab): Required<TaskContext>['playBoard'] {
+  let last: Played | undefined;
+  return async (task, context) => {
+    const { program } = context;
+    const before = last?.program === program && isContinued(last, task) ? last : undefined;
+    last = undefined;
+    const game = before?.game ?? new OwnGame(context, createLab(task.step), task.step);
+    if (!before) await game.start();
+    await game.play(task.moves.slice(before?.moves.length, MAX_MOVES));
+    const result = { board: game.readBoard(), recording: game.readRecording() };
+    if (!result.board.harm && !result.board.halt) last = { ...task, program, game };
+    return result;
+  };
+}

@@ -1,0 +1,133 @@
+/** Runs a student's program on nodes whose clocks stand still between moves. */
+import type { BootNode, Millis, NodeId, TraceEvent, WorldOptions } from '#harness';
+import type { BoardMove } from '../../../engine/host/board-task.ts';
+import type { TaskContext } from '../../../engine/host/task-context.ts';
+import { describeThrown } from '../../../engine/grading/verdict.ts';
+import { listenToProbes } from '../../../engine/recording/code-probes.ts';
+import { TurnRecorder } from '../../../engine/recording/turn-recorder.ts';
+import { GuardedWorld } from '../../../engine/run/guarded-world.ts';
+import { fireShortTimers } from './fire-short-timers.ts';
+import { MOVE_MS } from './move-time.ts';
+import type { Halt } from './own-board.ts';
+import type { OwnLab } from './own-lab.ts';
+import { OwnNetwork } from './own-network.ts';
+
+type NodeHooks = NonNullable<WorldOptions['watchdog']>;
+export type Interruption = Extract<BoardMove, { do: 'interrupt' }>;
+
+const CLOCK_RATE = 1e-7;
+/** The virtual time that the nodes get to react. Firing a timer takes 1 µs of it. */
+const REACTION: Millis = 200;
+const MAX_EVENTS = 50_000;
+const MAX_TURNS = 300;
+
+export class OwnCluster {
+  readonly world: GuardedWorld;
+  readonly network: OwnNetwork;
+  /** Has the code that ran in the last move. */
+  recorder: TurnRecorder | undefined;
+  halt: Halt | undefined;
+  readonly #watchdog: NodeHooks;
+  readonly #onEvent: (event: TraceEvent) => void;
+  #hooks: NodeHooks;
+  #isRecording = false;
+  /** Observers run on the program's stack, so its events wait here until it has finished. */
+  readonly #events: TraceEvent[] = [];
+  #startsAt: Millis = 0;
+  #lastNode: NodeId = '';
+  #crash: { readonly node: NodeId; savesLeft: number } | undefined;
+
+  constructor(context: TaskContext, lab: OwnLab, onEvent: (event: TraceEvent) => void) {
+    const { kit, program, watchdog } = context;
+    this.#watchdog = this.#hooks = watchdog;
+    this.#onEvent = onEvent;
+    const nodes = Object.keys(lab.roles);
+    this.world = new GuardedWorld({
+      seed: 'break it',
+      order: 'scheduled',
+      disk: { latency: 0.001, bandwidth: 1e12 },
+      observers: [(event) => this.#observe(event)],
+      watchdog: {
+        ...watchdog,
+        enterNode: (index, at) => {
+          this.#lastNode = nodes[index] ?? '';
+          this.#hooks.enterNode(index, at);
+        },
+        leaveNode: () => this.#hooks.leaveNode(),
+        bindEffect: (perform) => this.#hooks.bindEffect?.(perform) ?? perform,
+      },
+    });
+    this.network = new OwnNetwork(this.world);
+    fireShortTimers(this.world, lab.clients);
+    for (const [node, role] of Object.entries(lab.roles)) {
+      this.world.addNode(node, this.#watchSaves(kit.createBoot(program, role, this.world)), role);
+      this.world.beginFault({ kind: 'skew', node, rate: CLOCK_RATE });
+    }
+  }
+
+  isUp(node: NodeId): boolean {
+    return this.world.nodes.get(node)?.life !== undefined;
+  }
+
+  #observe(event: TraceEvent): void {
+    this.#events.push(event);
+    if (this.#isRecording) this.recorder?.observe(event);
+    if (event.type !== 'bug') return;
+    const { stack, step } = event.error;
+    this.halt ??= { node: event.node, text: describeThrown(event), stack, step };
+  }
+
+  /**
+   * Lets a move crash a node just before a save. The simulator's own events come too late for that:
+   * a save that has begun may survive a crash.
+   */
+  #watchSaves(boot: BootNode): BootNode {
+    return (env, life) => {
+      const save: typeof env.disk.save = (cells) => {
+        if (this.#crash?.node === env.id && this.#crash.savesLeft-- === 0)
+          this.world.nodes.get(env.id)?.life?.processor.whenIdle(() => this.world.crash(env.id));
+        env.disk.save(cells);
+      };
+      return boot(Object.freeze({ ...env, disk: Object.freeze({ ...env.disk, save }) }), life);
+    };
+  }
+
+  /** Plays the move with this number, and records the code that runs. */
+  async record(number: number, play: () => Promise<void>, crash?: Interruption): Promise<void> {
+    this.#startsAt = number * MOVE_MS;
+    this.#crash = crash && { node: crash.node, savesLeft: crash.save };
+    this.recorder = new TurnRecorder({ maxTurns: MAX_TURNS, keyEvents: [] });
+    this.#hooks = this.recorder.extend(this.#watchdog);
+    for (const { index, id } of this.world.nodes.values()) this.#hooks.nameNode(index, id);
+    this.#isRecording = true;
+    listenToProbes(this.recorder);
+    try {
+      await play();
+    } finally {
+      listenToProbes(undefined);
+      this.#isRecording = false;
+      this.#hooks = this.#watchdog;
+      this.#crash = undefined;
+    }
+  }
+
+  /** Acts, and then lets the nodes run until they are idle. */
+  async run(act: () => unknown): Promise<void> {
+    if (this.halt) return;
+    const { kernel } = this.world;
+    const at = Math.max(kernel.now + 1, this.#startsAt * 1000);
+    kernel.scheduleStoryEvent(at, () => (act(), true));
+    const limits = { until: at + REACTION * 1000, events: kernel.eventCount + MAX_EVENTS };
+    const end = await kernel.run(limits);
+    if (this.world.graderError) throw this.world.graderError.error;
+    const node = this.#lastNode;
+    if (end === 'out-of-events')
+      this.halt ??= { node, text: `${node} keeps running without ever waiting for time to pass.` };
+    for (const event of this.#events.splice(0)) this.#onEvent(event);
+  }
+
+  /** Runs a node's clock until the node sends a message. */
+  fireTimer(node: NodeId): Promise<void> {
+    return this.run(() => this.world.beginFault({ kind: 'timeout', node }));
+  }
+}

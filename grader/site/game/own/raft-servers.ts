@@ -1,0 +1,73 @@
+/** Follows three Raft servers through their messages and disks, for Labs 3 and 4. */
+import type { EventOf, NodeId, TraceEvent } from '#harness';
+import type { Entry, LogCell } from '../../../../labs/lab3-raft/types.ts';
+import { parseReply, parseRequest } from '../../../labs/lab3-raft/story/wire.ts';
+import { describeServer, followCluster, type Cluster } from '../../../labs/lab3-raft/view.ts';
+import type { CardLine, StateCard } from '../../../viewer/lab-view.ts';
+
+const EMPTY_LOG: LogCell = { lastIncludedIndex: 0, lastIncludedTerm: 0, entries: [] };
+
+export class RaftServers {
+  cluster: Cluster = {};
+  /** The last vote that each running server has sent or counted, whether or not it saved it. */
+  readonly #votes = new Map<NodeId, { readonly term: number; readonly to: NodeId }>();
+
+  /** Returns a sentence if a server's role has changed. */
+  follow(event: TraceEvent): string[] {
+    if (!('node' in event)) return [];
+    const { node } = event;
+    const before = this.cluster[node];
+    this.cluster = followCluster(this.cluster, event);
+    if (event.type === 'crash') this.#votes.delete(node);
+    if (event.type === 'send') this.#followSend(event);
+    const { role, term } = this.cluster[node] ?? {};
+    if (event.type === 'start' || (role === before?.role && term === before?.term)) return [];
+    if (role === 'leader') return [`${node} leads term ${term}.`];
+    if (role === 'candidate') return [`${node} starts an election in term ${term}.`];
+    return before?.role === 'leader' ? [`${node} steps down.`] : [];
+  }
+
+  #followSend({ node, to, message }: EventOf<'send'>): void {
+    const request = parseRequest(message);
+    const reply = parseReply(message);
+    const server = this.cluster[node];
+    if (request?.method === 'RequestVote')
+      this.#votes.set(node, { term: request.args.term, to: node });
+    if (reply?.method === 'RequestVote' && reply.reply.voteGranted)
+      this.#votes.set(node, { term: reply.reply.term, to });
+    // A candidate that accepts another server's entries has lost its election.
+    if (reply?.method === 'AppendEntries' && reply.reply.success && server?.role === 'candidate')
+      this.cluster = { ...this.cluster, [node]: { ...server, role: 'follower' } };
+  }
+
+  /** The log on a server's disk, and the index and term of its last entry. */
+  readLog(node: NodeId): LogCell & { readonly lastIndex: number; readonly lastTerm: number } {
+    const log = { ...EMPTY_LOG, ...(this.cluster[node]?.disk['log'] as LogCell | undefined) };
+    const lastTerm = log.entries.at(-1)?.term ?? log.lastIncludedTerm;
+    return { ...log, lastIndex: log.lastIncludedIndex + log.entries.length, lastTerm };
+  }
+
+  describeVote(node: NodeId): CardLine {
+    const { term = 0, disk = {} } = this.cluster[node] ?? {};
+    const saved = disk['currentTerm'] === term ? disk['votedFor'] : undefined;
+    const vote = this.#votes.get(node);
+    const to = vote?.term === term ? vote.to : saved;
+    if (typeof to !== 'string') return { name: 'vote', chips: [] };
+    const [text, stage] =
+      to === saved ? [to, 'kept' as const] : [`${to}, not saved`, 'begun' as const];
+    return { name: 'vote', chips: [{ text: `for ${text}`, colour: term, stage }] };
+  }
+
+  /** Returns a card whose only line is the end of the log. */
+  describe(node: NodeId, nameEntry: (entry: Entry) => string, maxEntries: number): StateCard {
+    const server = this.cluster[node];
+    if (!server) return { node, title: node, summary: '', lines: [] };
+    const card = describeServer(node, server, (entry) => ({
+      text: entry.command === null ? `no-op t${entry.term}` : nameEntry(entry),
+      colour: entry.term,
+    }));
+    const all = card.lines[0]?.chips ?? [];
+    const chips = all.length > maxEntries ? [{ text: '…' }, ...all.slice(-maxEntries)] : all;
+    return { ...card, summary: server.role, lines: [{ name: 'log', chips }] };
+  }
+}
