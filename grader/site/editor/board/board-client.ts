@@ -1,11 +1,10 @@
-import { BUNDLER_SCRIPT } from '../grading/page-grade.ts';
+import { BUNDLER_SCRIPT, nameBoardScript } from '../grading/page-grade.ts';
 import { loadText } from '../grading/page-grader.ts';
-import {
-  nameBoardScript,
-  type BoardAnswer,
-  type BoardRequest,
-  type FromBoardWorker,
-  type ToBoardWorker,
+import type {
+  BoardAnswer,
+  BoardRequest,
+  FromBoardWorker,
+  ToBoardWorker,
 } from './board-messages.ts';
 
 const ASSETS = 'assets/';

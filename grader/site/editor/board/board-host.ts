@@ -24,5 +24,8 @@ export type BoardHost = {
   };
 };
 
+/** What the server of `--by-hand` reads from the disk. */
+export type DiskWork = BoardWork & Pick<BoardHost, 'steps'>;
+
 /** The window of the editor's iframe. `refresh` makes the board read the work again. */
 export type BoardFrame = { openBoard?: (host: BoardHost) => { refresh(): void } };

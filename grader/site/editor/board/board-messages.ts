@@ -28,5 +28,3 @@ export type ToBoardWorker =
 export type FromBoardWorker =
   | { readonly type: 'answer'; readonly answer: BoardAnswer }
   | { readonly type: 'loading-bundler' };
-
-export const nameBoardScript = (lab: string): string => `board-${lab}`;

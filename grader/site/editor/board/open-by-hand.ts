@@ -1,10 +1,8 @@
 /** The script for the page of `npm run play lab3 -- --by-hand`, which follows the files on disk. */
 import { loadScript } from '../../page/load-script.ts';
 import { SafeStorage } from '../work/safe-storage.ts';
-import type { BoardHost, BoardWork } from './board-host.ts';
+import type { DiskWork } from './board-host.ts';
 import { BoardView } from './board-view.ts';
-
-export type DiskWork = BoardWork & Pick<BoardHost, 'steps'>;
 
 const POLL_INTERVAL_MS = 700;
 

@@ -5,7 +5,7 @@ import { readSource } from '../../course.ts';
 import { html } from '../../html.ts';
 import { EDITOR_POLICY } from '../../page-layout.ts';
 import { serveSite, type SiteServer } from '../../serve-site.ts';
-import type { DiskWork } from '../board/open-by-hand.ts';
+import type { DiskWork } from '../board/board-host.ts';
 import { nameLab } from '../text/commands.ts';
 import { buildByHandScript } from './editor-assets.ts';
 import { createLazyEditorFiles } from './editor-files.ts';

@@ -25,6 +25,7 @@ type BoardContext = {
 export class BoardPane {
   readonly #host: BoardHost;
   #board: { refresh(): void } | undefined;
+  #markAgain = (): void => {};
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor({ place: { lab }, storage, code }: BoardContext, readFiles: () => Files) {
@@ -38,7 +39,10 @@ export class BoardPane {
       // While storage is failing, this small write might succeed and wrongly clear the warning.
       remember: (text) => void (storage.problem ?? storage.set(key, text)),
       editor: {
-        mark: (...marks) => void (find('board').hidden || code.mark(...marks)),
+        mark: (marks, files, isQuiet) => {
+          this.#markAgain = () => code.mark(marks, files, true);
+          if (!find('board').hidden) code.mark(marks, files, isQuiet);
+        },
         goTo: (file, line) => void (file in readFiles() && code.goTo(file, line)),
       },
     };
@@ -47,6 +51,7 @@ export class BoardPane {
   /** Shows the board in an iframe, because its key bindings and styles are page-wide. */
   open(): void {
     history.replaceState(null, '', BOARD_HASH);
+    this.#markAgain();
     if (find('board').querySelector('iframe')) return this.#board?.refresh();
     const frame = html('iframe', { title: 'Break it, on your code', srcdoc: PAGE });
     frame.addEventListener('load', () => {

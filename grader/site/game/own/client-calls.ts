@@ -35,7 +35,7 @@ export class ClientCalls {
 
   describe(): PictureCard {
     const lines = [describeCalls(this.#calls.slice(-MAX_SHOWN_CALLS))];
-    const hasTimer = this.countPending('call') > 0;
+    const hasTimer = this.countPending('call') + this.countPending('outcome') > 0;
     return { node: this.#node, title: this.#node, summary: '', lines, hasTimer };
   }
 }

@@ -26,7 +26,7 @@ export function createBoardPlayer(createLab: CreateOwnLab): Required<TaskContext
     const game = before?.game ?? new OwnGame(context, createLab(task.step), task.step);
     if (!before) await game.start();
     await game.play(task.moves.slice(before?.moves.length, MAX_MOVES));
-    const result = { board: game.readBoard(), recording: game.readRecording() };
+    const result = { ...game.readRecording(), board: game.readBoard() };
     if (!result.board.harm && !result.board.halt) last = { ...task, program, game };
     return result;
   };

@@ -23,6 +23,7 @@ export type OwnCall = {
  */
 export type OwnLab = Pick<LabView, 'stages' | 'createPainter'> & {
   readonly roles: Readonly<Record<NodeId, Plain>>;
+  /** The nodes that make calls. `roles` needn't have all of them. */
   readonly clients: readonly NodeId[];
   /** The rules whose violation a client can notice, each with that harm in plain words. */
   readonly harms: Readonly<Record<string, string>>;
