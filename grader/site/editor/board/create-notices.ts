@@ -8,8 +8,7 @@ import { createPlace } from './turn-list.ts';
 const createBox = (kind: string, ...content: readonly (Node | string)[][]): HTMLElement =>
   html('div', { class: `finding ${kind}` }, ...content.map((line) => html('p', {}, ...line)));
 
-const nameRule = ({ rule, move }: Finding): HTMLElement =>
-  html('small', {}, rule === 'lost-deposit' ? ` (move ${move})` : ` (${rule}, move ${move})`);
+const nameRule = ({ rule }: Finding): HTMLElement => html('small', {}, rule && ` (rule ${rule})`);
 
 function createHarm(harm: Finding): HTMLElement {
   const { headline, text, expectedUntil } = harm;
@@ -21,10 +20,13 @@ function createHarm(harm: Finding): HTMLElement {
   return createBox('expected', ...lines, [excuse]);
 }
 
-function createWarning(warning: Finding, hasHarm: boolean): HTMLElement {
-  const { node, headline, text } = warning;
-  const lead = html('b', {}, `${hasHarm ? 'Along the way, ' : ''}${node} broke a rule: `);
-  const prompt = hasHarm ? [] : [['No client has been harmed yet. Can you make it matter?']];
+/** After its move, a warning shrinks to one line, to leave room for the messages. */
+function createWarning(warning: Finding, { harm, played }: OwnBoard): HTMLElement {
+  const { node, headline, text, move } = warning;
+  const isNew = move === played;
+  const lead = html('b', {}, `${node} broke a rule${isNew ? '' : ` in move ${move}`}: `);
+  if (!isNew) return createBox('warning', [lead, headline]);
+  const prompt = harm ? [] : [['No client has been harmed yet. Can you make it matter?']];
   return createBox('warning', [lead, headline], [text, nameRule(warning)], ...prompt);
 }
 
@@ -71,13 +73,13 @@ export function createNotices(
   host: BoardHost,
   build: () => void,
 ): HTMLElement[] {
-  const { harm, warning } = answer.board ?? {};
-  const replay = answer.board && describeReplay(answer.board, beforeEdit);
+  const { board } = answer;
+  const replay = board && describeReplay(board, beforeEdit);
   const isStopped = answer.problem !== undefined;
   return [
     ...createProblem(answer, host, build),
-    ...(harm ? [createHarm(harm)] : []),
-    ...(warning && !isStopped ? [createWarning(warning, harm !== undefined)] : []),
+    ...(board?.harm ? [createHarm(board.harm)] : []),
+    ...(board?.warning && !isStopped ? [createWarning(board.warning, board)] : []),
     ...(replay && !isStopped ? [createBox('replay', [replay])] : []),
   ];
 }

@@ -17,8 +17,21 @@ export function createPlace({ file, line }: SourceLine, { editor }: BoardHost): 
     : html('span', attributes, text);
 }
 
-const hasEffect = (turn: Turn, type?: string): boolean =>
-  listEffects(turn).some((effect) => effect.type === (type ?? effect.type));
+/** A turn, and the later ones in which its node woke up by itself, as after a short sleep. */
+type Entry = [Turn, ...Turn[]];
+
+function listEntries(turns: readonly Turn[]): Entry[] {
+  const entries: Entry[] = [];
+  for (const turn of turns) {
+    const entry = turn.cause ? undefined : entries.findLast(([{ node }]) => node === turn.node);
+    if (entry) entry.push(turn);
+    else entries.push([turn]);
+  }
+  return entries;
+}
+
+const hasEffect = (entry: Entry, type?: string): boolean =>
+  entry.flatMap(listEffects).some((effect) => effect.type === (type ?? effect.type));
 
 export class TurnList {
   readonly #list = html('ol');
@@ -39,40 +52,38 @@ export class TurnList {
 
   /** @param node the node whose code to show first, if any of it ran */
   show(recording: Recording | undefined, files: Files, isQuiet: boolean, node?: string): void {
-    const { turns = [] } = recording ?? {};
-    if (!recording || turns.length === 0) {
+    const entries = listEntries(recording?.turns ?? []);
+    const first =
+      entries.find((entry) => hasEffect(entry, 'bug')) ??
+      entries.findLast((entry) => entry[0].node === node && hasEffect(entry)) ??
+      entries.find((entry) => hasEffect(entry)) ??
+      entries[0];
+    if (!recording || !first) {
       this.#list.replaceChildren(html('li', { class: 'none' }, 'None of your code ran.'));
       this.#panel?.element.replaceChildren();
       return this.#host.editor?.mark([], files, true);
     }
-    const choose = (turn: Turn, staysPut: boolean): void => {
-      for (const [i, title] of titles.entries()) title.ariaPressed = String(turns[i] === turn);
-      const events = new Set(turn.effects.map(({ event }) => event));
-      const row = {
-        turns: [turn],
-        events,
-        waitingNodes: [],
-        earlier: [],
-        isBeforeRecording: false,
-      };
+    const choose = (turns: Entry, staysPut: boolean): void => {
+      for (const [i, title] of titles.entries()) title.ariaPressed = String(entries[i] === turns);
+      const events = new Set(turns.flatMap(({ effects }) => effects.map(({ event }) => event)));
+      const row = { turns, events, waitingNodes: [], earlier: [], isBeforeRecording: false };
       this.#panel?.show(recording, row);
       this.#host.editor?.mark(listLineMarks(recording, row, this.#host.lab), files, staysPut);
     };
-    const titles = turns.map((turn) =>
-      button(describeTurn(turn), () => choose(turn, false), { title: 'Show these lines' }),
+    const titles = entries.map((entry) =>
+      button(describeTurn(entry[0]), () => choose(entry, false), { title: 'Show these lines' }),
     );
     this.#list.replaceChildren(
-      ...turns.map((turn, i) =>
-        html('li', {}, titles[i] ?? '', ...this.#createEffects(recording, turn)),
+      ...entries.map((entry, i) =>
+        html(
+          'li',
+          {},
+          titles[i] ?? '',
+          ...entry.flatMap((turn) => this.#createEffects(recording, turn)),
+        ),
       ),
     );
-    const first =
-      turns.find((turn) => hasEffect(turn, 'bug')) ??
-      turns.findLast((turn) => turn.node === node && hasEffect(turn)) ??
-      turns.find((turn) => hasEffect(turn)) ??
-      turns.find(({ cause }) => cause) ??
-      turns[0];
-    if (first) choose(first, isQuiet);
+    choose(first, isQuiet);
   }
 
   #createEffects(recording: Recording, turn: Turn): HTMLElement[] {

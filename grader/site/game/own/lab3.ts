@@ -24,7 +24,7 @@ class RaftLab implements OwnLab {
   readonly stages = { ...view.stages, begun: 'not saved' };
   readonly createPainter = view.createPainter;
   readonly harms = {
-    'election-safety': 'One term has two leaders, so each can overwrite what the other commits.',
+    'election-safety': 'One term has two leaders, so their writes can conflict.',
     'leader-completeness': 'A committed entry is lost: the new leader doesn’t have it.',
     'state-machine-safety': 'Two servers disagree about a committed write.',
   };

@@ -121,7 +121,9 @@ class KvLab implements OwnLab {
   nameMessage(message: Plain): string | undefined {
     const request = parseClientRequest(message);
     if (request) return formatOperation(request.args.operation);
-    return isFields(message) && message['kind'] === 'rpc' ? String(message['method']) : undefined;
+    const { kind, method } = isFields(message) ? message : {};
+    if (kind === 'rpc') return String(method);
+    return method === 'RegisterClient' ? 'RegisterClient reply' : undefined;
   }
 
   listCalls(node: NodeId): OwnCall[] {
