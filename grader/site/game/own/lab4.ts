@@ -1,4 +1,4 @@
-/** Lab 4 on the student's board: a client and three servers, whose Raft traffic passes by itself. */
+/** Lab 4 on the student's board: a client and three servers. Raft's traffic passes by itself. */
 import { isFields, type NodeId, type Plain, type TraceEvent } from '#harness';
 import type { Operation, Value } from '../../../../labs/lab4-kv/types.ts';
 import {

@@ -60,7 +60,7 @@ export class BoardPlayer {
   }
 
   card(node: string) {
-    return this.board.cards.find((card) => card.node === node)!;
+    return this.board.cards.find((card) => card.node === node) as OwnBoard['cards'][number];
   }
 
   hasChip(node: string, text: string, stage: string) {
