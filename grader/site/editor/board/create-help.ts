@@ -1,7 +1,7 @@
 import { html } from '../../../viewer/page/dom.ts';
 
 const COMMON = [
-  'You are the network, and your own code runs on every node. Nothing here is graded.',
+  'Try to make your own code do harm. Nothing here is graded.',
   'No message arrives until you deliver it. Next (→) delivers all that are in flight, and Back ' +
     '(←) takes a move back. The scissors cut a link.',
   'Clocks stand still. Timer runs one node’s clock until that node sends something. Only timers ' +

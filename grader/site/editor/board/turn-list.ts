@@ -23,8 +23,11 @@ type Entry = [Turn, ...Turn[]];
 function listEntries(turns: readonly Turn[]): Entry[] {
   const entries: Entry[] = [];
   for (const turn of turns) {
-    const entry = turn.cause ? undefined : entries.findLast(([{ node }]) => node === turn.node);
-    if (entry) entry.push(turn);
+    const resumed = turns[turn.resumes?.[0] ?? -1];
+    const entry =
+      entries.find((earlier) => resumed && earlier.includes(resumed)) ??
+      entries.findLast(([{ node }]) => node === turn.node);
+    if (entry && !turn.cause) entry.push(turn);
     else entries.push([turn]);
   }
   return entries;

@@ -1,10 +1,12 @@
+import { listStepMarks } from '../../../engine/programs/step-marks.ts';
+
 type Files = Readonly<Record<string, string>>;
 
 /** The labs that have a board. Each has a file in this folder. */
 export const BOARD_LABS: readonly string[] = ['lab1', 'lab3', 'lab4'];
 
 const listMarks = (files: Files): string[] =>
-  Object.values(files).flatMap((text) => text.match(/(?<=todo\(['"]|TODO )[A-E]\d/g) ?? []);
+  listStepMarks(new Map(Object.entries(files))).map(({ step }) => step);
 
 /**
  * Guesses the last step that a student has written: the last one that has ever passed, or else the

@@ -26,7 +26,7 @@ const CLERK_STEP = 'B1';
 class KvLab implements OwnLab {
   readonly roles: OwnLab['roles'];
   readonly clients = [CLIENT];
-  readonly stages = view.stages;
+  readonly stages = { ...view.stages, begun: 'pending' };
   readonly createPainter = view.createPainter;
   readonly harms = {
     'exactly-once': 'One write took effect twice.',
