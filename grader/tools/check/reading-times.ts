@@ -6,6 +6,8 @@ import type { Problem } from './problem.ts';
 const INDEX = 'notes/README.md';
 const NOTE = /^notes\/\d\d-[^/]*\.md$/;
 const WORDS_PER_MINUTE = 120;
+const MINUTES_PER_RUN = 2;
+const PREDICTION = /\*\*predict/i;
 
 const roundTo = (step: number, value: number): number => step * Math.round(value / step);
 
@@ -19,14 +21,19 @@ function countWords(tokens: readonly Token[]): number {
   return texts.join(' ').match(/\S+/g)?.length ?? 0;
 }
 
-/** Counts runs, code listings and drawings. A block without a language is just a command. */
-const countExhibits = (tokens: readonly Token[]): number =>
-  tokens
-    .flatMap((token) => token.children ?? token)
-    .filter(({ type, info }) => type === 'image' || (type === 'fence' && info !== '')).length;
+/** The minutes for a run, code listing, drawing or prediction, apart from its words. */
+function estimateExtraMinutes({ type, info, content, children }: Token): number {
+  // A block without a language is just a command.
+  if (type === 'fence' && info !== '') return info.includes(' run=') ? MINUTES_PER_RUN : 1;
+  if (type !== 'inline') return 0;
+  const drawings = (children ?? []).filter((child) => child.type === 'image').length;
+  return drawings + (PREDICTION.test(content) ? 1 : 0);
+}
 
-const estimateMinutes = (tokens: readonly Token[]): number =>
-  Math.max(5, roundTo(5, countWords(tokens) / WORDS_PER_MINUTE + countExhibits(tokens)));
+function estimateMinutes(tokens: readonly Token[]): number {
+  const extra = tokens.reduce((sum, token) => sum + estimateExtraMinutes(token), 0);
+  return Math.max(5, roundTo(5, countWords(tokens) / WORDS_PER_MINUTE + extra));
+}
 
 /** The tokens from the heading `first` to the end of the section `last`, with its subsections. */
 function sliceSections({ tokens, headings }: MarkdownPage, first: Token, last: Token): Token[] {

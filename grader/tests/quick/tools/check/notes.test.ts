@@ -153,7 +153,13 @@ describe('reading times', () => {
 
   it.each([
     ['words', words(1200), 10],
-    ['runs', `~~~text run="lab1"\n${words(600)}~~~\n`.repeat(10), 10],
+    ['runs', `~~~text run="lab1"\n${words(600)}~~~\n`.repeat(10), 20],
+    ['listings', `~~~ts\n${words(600)}~~~\n`.repeat(10), 10],
+    [
+      'predictions',
+      '**Predict** it.\n\nNow **predict** it.\n\nCheck your prediction.\n\n'.repeat(5),
+      10,
+    ],
     ['drawings', `![${'alt '.repeat(600)}](a.svg)\n`.repeat(15), 15],
     ['no commands', words(1200) + '~~~\nnpm run play\n~~~\n'.repeat(10), 10],
   ])('of a note count %s', (_name, text, minutes) => {
