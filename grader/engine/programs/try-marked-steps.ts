@@ -25,37 +25,35 @@ const listMarkedSteps = (lab: Lab, { files }: StudentSource): MissingStep[] =>
     });
   });
 
-/** Lists the steps that may be unwritten: every step up to the last marked one that is needed. */
-function listDoubtfulSteps({ parts }: Lab, lab: Lab, source: StudentSource): MissingStep[] {
-  const marked = listMarkedSteps(lab, source).filter((mark) =>
-    parts.some((part) => findNeededSteps(part, [mark]).length > 0),
-  );
-  return lab.parts
-    .flatMap(({ steps }) => steps)
-    .filter(({ id }) => marked.some(({ step }) => step >= id))
-    .map(({ id }) => marked.find(({ step }) => step === id) ?? { lab, step: id, isUnmarked: true });
-}
-
 /**
  * Skips the trial if the parts that need the doubtful steps already need a step in `missing`.
  * @param bundleAlone bundles the dependency as a program of its own
  */
 export async function tryMarkedSteps(
-  top: Lab,
+  { parts }: Lab,
   dependency: Lab,
   source: StudentSource,
   missing: readonly MissingStep[],
   bundleAlone: () => Promise<SubmissionBundle>,
   runner: TaskRunner,
 ): Promise<MissingStep[]> {
-  const doubtful = listDoubtfulSteps(top, dependency, source).filter((candidate) =>
-    top.parts.some((part) => findNeededSteps(part, [...missing, candidate]).includes(candidate)),
+  const marked = listMarkedSteps(dependency, source).filter((mark) =>
+    parts.some((part) => findNeededSteps(part, [mark]).length > 0),
   );
-  if (doubtful.length === 0) return [];
+  const isDoubtful = (stepOrPart: string): boolean => marked.some(({ step }) => step >= stepOrPart);
+  const needs = parts
+    .filter((part) => findNeededSteps(part, missing).every(({ lab }) => lab !== dependency))
+    .flatMap((part) => part.needs[dependency.id] ?? []);
+  if (!needs.some(isDoubtful)) return [];
   const outcome = await runner.run(await bundleAlone(), { type: 'trial', lab: dependency.id });
   if (outcome.kind === 'broken')
     throw new GraderFault(`Can't check the steps of ${dependency.id}: ${outcome.error}`);
   // If the program hangs or throws instead, the scenarios will report that.
   const lacking = outcome.kind === 'result' ? outcome.result.todoSteps : [];
-  return lacking.flatMap((id) => doubtful.find(({ step }) => step === id) ?? []);
+  return lacking
+    .filter((id) => isDoubtful(id) && needs.some((prefix) => id.startsWith(prefix)))
+    .map(
+      (id) =>
+        marked.find(({ step }) => step === id) ?? { lab: dependency, step: id, isUnmarked: true },
+    );
 }
