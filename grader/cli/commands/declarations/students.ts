@@ -96,13 +96,13 @@ export const STUDENT_COMMANDS = {
       'by-hand': { description: 'be the network for your Lab 1, 3 or 4, in a browser' },
     },
     conflicts: [
-      ONE_PROGRAM,
-      LIKE_NODE_NEEDS_ENTRY,
       {
         flag: 'by-hand',
         allowsOnly: [],
         describe: (other) => `--by-hand runs your files in labs/, so use it without --${other}.`,
       },
+      ONE_PROGRAM,
+      LIKE_NODE_NEEDS_ENTRY,
     ],
   }),
   cluster: declareCommand({
