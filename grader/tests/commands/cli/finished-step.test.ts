@@ -20,7 +20,7 @@ test('a finished step leads the report, and the saved report still has the failu
   expect(out.split('\n').slice(2, 8)).toEqual([
     expect.stringMatching(/^✓ Step A1 passes: each call/),
     '',
-    expect.stringMatching(/^Next: step A2 \(deadline\)\. End /),
+    expect.stringMatching(/^Next: step A2 \(deadline\)\. In client\.ts, end /),
     `Open ${CLIENT}.`,
     'The assignment: labs/lab1-rpc/README.md#step-a2-deadline',
     'To grade it: npm run grade lab1a2',
