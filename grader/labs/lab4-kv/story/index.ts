@@ -111,7 +111,8 @@ export const kit: LabKit = {
   createBoot: createKvBoot,
   stepTrials: { lab3: tryRaftSteps },
   createMessageNamer,
-  routineRefusals: [...RAFT_REFUSALS, 'not-leader'],
+  // A spread would keep the whole kit in the bundles that need only its labels.
+  routineRefusals: /* @__PURE__ */ [RAFT_REFUSALS, 'not-leader'].flat(),
   findMissingField,
   labels,
   findStates,
