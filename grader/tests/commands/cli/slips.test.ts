@@ -81,6 +81,6 @@ test('a mistake in the worked example is shown once, with its line', async () =>
   const thrown = await play('(message as any).reply.result)');
   expect(thrown).toMatch(located);
   expect(thrown.match(/TypeError/g)).toHaveLength(1);
-  expect(thrown).not.toContain('both calls end');
+  expect(thrown).not.toMatch(/both calls end|next:/);
   expect(await play('message.result')).toMatch(located);
 });
