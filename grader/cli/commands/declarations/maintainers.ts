@@ -25,7 +25,7 @@ export const MAINTAINER_COMMANDS = {
       ['-- --update', 'regenerate files, for all labs or a named one'],
       ['programs', 'solutions, mutants, starting points and cheats'],
       ['commands', 'whole commands, browsers and databases'],
-      ['all', 'every test, as CI does'],
+      ['all', 'every test, even those that CI leaves out'],
       ['windows', 'the student workflow and quick tests, under Wine'],
       ['shrink', 'files whose path contains this word'],
     ],
@@ -44,7 +44,7 @@ export const MAINTAINER_COMMANDS = {
       ['-- --fix', 'also regenerate notes and docs'],
       ['originals -- --fix', 'make the files in labs/ the new skeletons'],
     ],
-    flags: { fix: { description: 'regenerate snippets, runs, figures and docs/commands.md' } },
+    flags: { fix: { description: 'regenerate snippets, runs, figures and reference pages' } },
   }),
   matrix: declareCommand({
     purpose: "Run a lab's mutants (buggy programs) and show what catches each.",
