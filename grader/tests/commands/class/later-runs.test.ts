@@ -125,8 +125,12 @@ test('replacing an earlier score in the gradebook prints a warning', async () =>
 });
 
 test("the manual's commands fill the Canvas column correctly and reuse the salt", async () => {
-  const page = fs.readFileSync('docs/instructors/class.md', 'utf8');
-  const recipes = page.slice(page.indexOf('## A recipe for each'), page.indexOf('## Reports for'));
+  const readSection = (page: string, heading: string) =>
+    fs
+      .readFileSync(`docs/instructors/${page}.md`, 'utf8')
+      .split(/^## /m)
+      .find((section) => section.startsWith(heading));
+  const recipes = readSection('class', 'A recipe for each') + readSection('term', 'Late work');
   const people = ['ada', 'mary', 'bert'].map((login) => ({ first: login, last: 'Li', login }));
   const top = makeFolder({
     'roster.csv': ROSTERS.canvas(people).replace('Lab 1 ', 'Lab 3 '),
@@ -142,8 +146,8 @@ test("the manual's commands fill the Canvas column correctly and reuse the salt"
     return readScores(tasks, onEnd);
   };
   const columns: string[] = [];
-  for (const [, isCsv, text = ''] of recipes.matchAll(/```(csv)?\n([^`]+)```/g)) {
-    if (isCsv) {
+  for (const [text] of recipes.matchAll(/(?<=```csv\n)[^`]+|^npm run class .*/gm)) {
+    if (!text.startsWith('npm')) {
       fs.appendFileSync(`${top}/grades.decisions.csv`, text);
       continue;
     }
@@ -159,7 +163,7 @@ test("the manual's commands fill the Canvas column correctly and reuse the salt"
     });
     columns.push(`${code}: ${rows.slice(2).map((row) => row[5])}`);
   }
-  expect(columns).toEqual(['0: 50,60,', '0: 40,48,', '0: 40,48,56', '0: 40,60,56', '0: 45,60,56']);
+  expect(columns).toEqual(['0: 50,60,', '0: 45,60,', '0: 45,60,56']);
   expect(salts.size).toBe(1);
   const { said } = await runClass(top, { download: 'submissions/lab3-late', labs: ['lab3'] });
   expect(said).toContain('An earlier run used --late 20%; this run uses no --late.');
