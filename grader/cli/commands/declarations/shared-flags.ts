@@ -23,7 +23,7 @@ export const ONE_SUITE = {
   excludes: 'no-suites',
   sentence: '--suites and --no-suites contradict each other. Use only one of them.',
 } as const;
-export const jobs = declareCount('use at most N processes');
+export const jobs = declareCount('run at most N jobs in parallel');
 export const open = { description: 'show the failing run in a browser' };
 export const verbose = { description: 'show every scenario, timeline and digest' };
 export const slower = declareCount("slow the nodes' clocks N times, for a busy machine", 1000);

@@ -31,7 +31,7 @@ export const STUDENT_COMMANDS = {
   hint: declareCommand({
     purpose: 'Get the next hint for your latest failure or your next step.',
     examples: [
-      ['', 'your code, then similar bugs, then the solution'],
+      ['', "your code, similar bugs, then the step's hints"],
       ['3a-one-vote', 'a hint for one failing scenario'],
       ['lab3b2', 'a hint for one step'],
     ],
@@ -39,7 +39,8 @@ export const STUDENT_COMMANDS = {
   explain: declareCommand({
     purpose: 'Explain a rule and suggest further reading.',
     examples: [
-      ['', 'list all rules'],
+      ['', 'the rule you last violated, or a list of rules'],
+      ['lab1', "list one lab's rules"],
       ['at-most-once', 'explain one rule'],
     ],
   }),
@@ -149,7 +150,7 @@ export const STUDENT_COMMANDS = {
     purpose: 'Practice debugging on programs that each contain one bug.',
     needs: 'labs',
     examples: [
-      ['lab3', 'the next of ten (lab3b: Part B only)'],
+      ['lab3', 'the next one (lab3b: Part B first)'],
       ['lab3 4', 'test your fix to program 4'],
       ['lab3 4 -- --line raft.ts:160', 'guess which line has the bug'],
     ],
