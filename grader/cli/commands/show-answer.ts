@@ -1,5 +1,7 @@
+import fs from 'node:fs';
 import path from 'node:path';
 import { writeAnswerCopy } from '../../engine/answers/answer-copy.ts';
+import { describeHiddenImports } from '../../engine/answers/answer-page.ts';
 import { readAnswers, type Answer } from '../../engine/answers/answers.ts';
 import {
   buildAnswerFiles,
@@ -9,7 +11,7 @@ import {
 } from '../../engine/answers/find-answer.ts';
 import { quoteForShell } from '../../engine/base/quote-for-shell.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
-import { ANSWERS_FOLDER, displayPath, labFolder } from '../../engine/paths.ts';
+import { ANSWERS_FOLDER, displayPath, labFolder, ROOT, WORKSPACE } from '../../engine/paths.ts';
 import { describeWriteError } from '../../engine/saved/write-errors.ts';
 import { answerLines } from '../../formats/text/answer-lines.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
@@ -18,6 +20,15 @@ import { toTypedPath } from '../args/typed-path.ts';
 import { createPrinter } from '../terminal/printer.ts';
 
 export const NO_ANSWER = 'Your instructor has left this worked answer out of the course.';
+
+/** Finds a link's file in the workspace, which has its own notes, or else in the course. */
+function resolveLink({ source }: Answer, href: string): string {
+  if (URL.canParse(href)) return href;
+  const [written = ''] = href.split('#');
+  const target = path.join(source, '..', written);
+  const top = fs.existsSync(path.join(WORKSPACE, target)) ? WORKSPACE : ROOT;
+  return toTypedPath(path.join(top, target)) + href.slice(written.length);
+}
 
 /** Git is the only diff tool that students have on every system. */
 function formatCompareCommand(lab: Lab, folder: string, { independent, files }: Part): string {
@@ -67,8 +78,11 @@ export function showAnswer(target: GradeTarget): void {
   const print = createPrinter(style);
   const answer = findAnswer(target);
   if (answer) {
-    print(...answerLines(answer.page, style));
-    print(style.bold('The whole program'), '', ...offerProgram(lab, answer, style));
+    print(...answerLines(answer.page, style, (href) => resolveLink(answer, href)));
+    print(style.bold('The whole program'), '');
+    const imports = describeHiddenImports(answer.page);
+    if (imports !== undefined) print(...wrapText(imports, style.width), '');
+    print(...offerProgram(lab, answer, style));
     return;
   }
   const ofPart = readAnswers(lab).filter((listed) => listed.part.id === part?.id);

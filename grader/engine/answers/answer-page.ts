@@ -3,7 +3,7 @@
 export type Hunk = {
   /** How many lines of the new file precede the hunk. */
   readonly offset: number;
-  /** The name of the function, class or type in which the hunk starts, if any. */
+  /** `IMPORTS`, or the name of the function, class or type in which the hunk starts, if any. */
   readonly scope: string;
   /** Each line starts with `+`, `-` or a space. */
   readonly lines: readonly string[];
@@ -19,6 +19,9 @@ export type DiffBlock = {
 
 /** A page's contents in order. A string is Markdown. */
 export type AnswerPage = readonly (string | DiffBlock)[];
+
+/** The scope of a hunk that changes only a file's imports. */
+export const IMPORTS = '(imports)';
 
 const FENCED_DIFF = /^(```diff\b.*\n[^]*?^```)$/m;
 const DIFF_INFO = /^diff file=([\w-]+\.ts)(?: from="(.+)")?$/;
@@ -61,9 +64,21 @@ export const formatAnswerPage = (page: AnswerPage): string =>
 export const listDiffBlocks = (page: AnswerPage): DiffBlock[] =>
   page.filter((piece) => typeof piece !== 'string');
 
-/** Returns the hunks that are worth showing, which are those that change more than blank lines. */
+const changesText = ({ lines }: Hunk): boolean => lines.some((line) => /^[+-]./.test(line));
+
+/** Returns the hunks that are worth showing, which change more than imports and blank lines. */
 export const listShownHunks = ({ hunks }: DiffBlock): Hunk[] =>
-  hunks.filter(({ lines }) => lines.some((line) => /^[+-]./.test(line)));
+  hunks.filter((hunk) => hunk.scope !== IMPORTS && changesText(hunk));
+
+/** Tells the reader about the imports that `listShownHunks` leaves out, if there are any. */
+export function describeHiddenImports(page: AnswerPage): string | undefined {
+  const files = listDiffBlocks(page).flatMap(({ file, hunks }) =>
+    hunks.some((hunk) => hunk.scope === IMPORTS && changesText(hunk)) ? file : [],
+  );
+  if (files.length === 0) return undefined;
+  const names = new Intl.ListFormat('en-GB').format(new Set(files));
+  return `The listings above omit changes to the imports of ${names}. The whole files have them.`;
+}
 
 /** Applies a page's changes to one file. Returns undefined unless they fit `text` exactly. */
 export function applyPage(page: AnswerPage, file: string, text: string): string | undefined {

@@ -2,7 +2,11 @@
  * Builds the files in `assets/answers/`: one for each answer, and one for each version of a file.
  * They are scripts, because a page opened from `file:` can't fetch anything else.
  */
-import { listDiffBlocks, listShownHunks } from '../../engine/answers/answer-page.ts';
+import {
+  describeHiddenImports,
+  listDiffBlocks,
+  listShownHunks,
+} from '../../engine/answers/answer-page.ts';
 import { buildPrograms, type Answer } from '../../engine/answers/answers.ts';
 import { buildAnswerFiles, nameAnswer } from '../../engine/answers/find-answer.ts';
 import type { Lab } from '../../kit/manifest.ts';
@@ -10,6 +14,7 @@ import type { SitePage } from '../course.ts';
 import { copyToken } from '../edit-tokens.ts';
 import { highlightLines } from '../highlight-code.ts';
 import { html, type Html } from '../html.ts';
+import type { SiteLinks } from '../links.ts';
 import { parsePage } from '../markdown.ts';
 import { renderMarkdown, type PageLinks } from '../render-markdown.ts';
 import { describeTopic, renderAnswerFold } from './answer-offer.ts';
@@ -20,23 +25,22 @@ export const ANSWER_ASSETS = 'assets/answers';
 /** The highlighted lines of each file, with the name of the script that shows them. */
 type Versions = ReadonlyMap<string, { readonly lines: readonly Html[]; readonly script?: string }>;
 
-const NO_LINKS: PageLinks = {
-  resolve: () => '',
-  isWithheld: () => false,
-  findRule: () => undefined,
-};
-
 /** Omits the title, which the fold replaces, and anchors, which would repeat within a page. */
-function renderProse(markdown: string): Html {
+function renderProse(markdown: string, links: PageLinks): Html {
   const tokens = parsePage(markdown.replace(/^# .*/, '')).tokens.map((token) =>
     token.tag === 'h2' ? copyToken(token, { tag: 'h3' }) : token,
   );
-  return renderMarkdown({ tokens, headings: new Map() }, NO_LINKS);
+  return renderMarkdown({ tokens, headings: new Map() }, links);
 }
 
-function renderPieces({ page }: Answer, before: Versions, after: Versions): Html[] {
+function renderPieces(
+  { page }: Answer,
+  before: Versions,
+  after: Versions,
+  links: PageLinks,
+): Html[] {
   return page.flatMap((piece) => {
-    if (typeof piece === 'string') return renderProse(piece);
+    if (typeof piece === 'string') return renderProse(piece, links);
     const { file } = piece;
     const change = {
       file,
@@ -61,12 +65,17 @@ function renderFileFolds(lab: Lab, answer: Answer, after: Versions): Html {
     If your code already does all this, the bug may be in an earlier step. These are the files that
     the answers have changed so far.
   </p>`;
+  const imports = describeHiddenImports(answer.page);
   return html`<h3>The whole files after ${describeTopic(answer)}</h3>
-    ${independent ? undefined : reason} ${folds}`;
+    ${independent ? undefined : reason}
+    ${imports === undefined ? undefined : html`<p>${imports}</p>`} ${folds}`;
 }
 
 /** Returns the scripts for the answers that a page offers, keyed by path within the site. */
-export function createAnswerScripts({ lab, answers = [] }: SitePage): Map<string, string> {
+export function createAnswerScripts(
+  { lab, answers = [] }: SitePage,
+  links: SiteLinks,
+): Map<string, string> {
   const scripts = new Map<string, string>();
   if (!lab || answers.length === 0) return scripts;
   const addScript = (name: string, { text }: Html): void => {
@@ -86,7 +95,7 @@ export function createAnswerScripts({ lab, answers = [] }: SitePage): Map<string
       after.set(file, version);
       addScript(version.script, renderWholeFile(file, version.lines));
     }
-    const pieces = renderPieces(answer, before, after);
+    const pieces = renderPieces(answer, before, after, links.of(answer));
     addScript(name, html`${pieces} ${renderFileFolds(lab, answer, after)}`);
     before = after;
   }

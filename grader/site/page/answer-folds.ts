@@ -11,7 +11,9 @@ function addCopyButton(listing: Element): void {
   if (lines.length > 0) listing.firstElementChild?.append(createCopyButton(lines.join('')));
 }
 
-async function fillFold(fold: HTMLDetailsElement): Promise<void> {
+type OnLink = (link: HTMLAnchorElement) => void;
+
+async function fillFold(fold: HTMLDetailsElement, onLink?: OnLink): Promise<void> {
   const body = fold.lastElementChild;
   if (!body || fold.classList.contains('requested')) return;
   fold.classList.add('requested');
@@ -19,21 +21,22 @@ async function fillFold(fold: HTMLDetailsElement): Promise<void> {
   try {
     body.innerHTML = await loadScript<string>(`answers/${fold.dataset['answer']}`);
     if (isSecureContext) body.querySelectorAll('.listing').forEach(addCopyButton);
+    for (const link of body.querySelectorAll('a')) onLink?.(link);
   } catch {
     fold.classList.remove('requested');
     body.innerHTML = FAILED;
     body.querySelector('button')?.addEventListener('click', () => {
       fold.querySelector('summary')?.focus();
-      void fillFold(fold);
+      void fillFold(fold, onLink);
     });
   }
 }
 
-/** Also handles folds that are added to the page later. */
-export function watchAnswerFolds(): void {
+/** Also handles folds that are added to the page later. `onLink` gets each link in an answer. */
+export function watchAnswerFolds(onLink?: OnLink): void {
   const fillOpenFolds = (): void => {
     const folds = document.querySelectorAll<HTMLDetailsElement>('[data-answer][open]');
-    for (const fold of folds) void fillFold(fold);
+    for (const fold of folds) void fillFold(fold, onLink);
   };
   // The event doesn't bubble, so it has to be captured.
   document.addEventListener('toggle', fillOpenFolds, { capture: true });

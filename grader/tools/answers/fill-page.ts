@@ -1,11 +1,13 @@
 /** Regenerates the diffs of an answer's page, and keeps its prose and its division into pieces. */
-import { listDiffBlocks } from '../../engine/answers/answer-page.ts';
+import { IMPORTS, listDiffBlocks } from '../../engine/answers/answer-page.ts';
 import type { AnswerPage, DiffBlock, Hunk } from '../../engine/answers/answer-page.ts';
 import type { ProgramFiles } from '../../engine/answers/answers.ts';
 import { diffLines } from './git-text.ts';
 
 const CONTEXT_LINES = 2;
 const COMMENT = /^[+ ]\s*(\/\/|\/?\*)/;
+/** A line of a formatted import, or a blank line. */
+const IMPORT_OR_BLANK = /^.(import .*| {2}[\w ]+,|\} from '.*';)?$/;
 const MODIFIERS = /^(?:export |async |private )*/;
 /** The first line of a declaration: one with a keyword, a constant, or a method. */
 const DECLARATIONS = [
@@ -65,6 +67,21 @@ function listHunks(lines: readonly string[], start: number, end: number): Hunk[]
   });
 }
 
+/** Like `listHunks`, but gives imports hunks of their own. A new file is left in one piece. */
+function splitAtImports(lines: readonly string[], start: number, end: number): Hunk[] {
+  const first = lines.findIndex((line) => line.startsWith('import ', 1));
+  if (first < 0 || lines.every((line) => line.startsWith('+'))) return listHunks(lines, start, end);
+  let after = first;
+  while (IMPORT_OR_BLANK.test(lines[after] ?? '')) after++;
+  const listBetween = (from: number, to: number): Hunk[] =>
+    listHunks(lines, Math.max(start, from), Math.min(end, to));
+  return [
+    ...listBetween(start, first),
+    ...listBetween(first, after).map((hunk) => ({ ...hunk, scope: IMPORTS })),
+    ...listBetween(after, end),
+  ];
+}
+
 /** Gives each change in a file to the last of its blocks that starts at or above the change. */
 function fillBlocks(blocks: readonly DiffBlock[], lines: readonly string[]): [DiffBlock, Hunk[]][] {
   const pieces = blocks
@@ -72,7 +89,7 @@ function fillBlocks(blocks: readonly DiffBlock[], lines: readonly string[]): [Di
     .toSorted((a, b) => a.start - b.start);
   return pieces.map(({ block, start }, index) => [
     block,
-    listHunks(lines, index === 0 ? 0 : start, pieces[index + 1]?.start ?? lines.length),
+    splitAtImports(lines, index === 0 ? 0 : start, pieces[index + 1]?.start ?? lines.length),
   ]);
 }
 

@@ -69,7 +69,7 @@ export class Guide {
       const ids = steps.map((step) => step.id);
       for (const [step, blocks] of takeStepSections(part, ids)) this.#sections.set(step, blocks);
     }
-    watchAnswerFolds();
+    watchAnswerFolds((link) => this.#rewriteLink(link, act));
     for (const tab of TABS) find(`show-${tab}`).addEventListener('click', () => this.showTab(tab));
     find('steps').addEventListener('change', ({ target }) =>
       this.showStep((target as HTMLInputElement).value),

@@ -44,6 +44,12 @@ test("a step shows only its own answer, and leaves the student's files alone", (
   expect(course.read(CLIENT)).toBe(ownClient);
 });
 
+test('the copy has the imports that the answer leaves out, and the answer says so', () => {
+  expect(answerClient).toMatch(/^import .*DEADLINE/m);
+  expect(shown).not.toMatch(/^[ +-] import /m);
+  expect(shown).toContain('omit changes to the imports of client.ts.');
+});
+
 test('a part lists its answers', async () => {
   expect((await run('solution lab1a')).match(/(?<=npm run solution lab1)\w+/g)).toEqual(
     lab1.parts[0]?.steps.map(({ id }) => id.toLowerCase()),
@@ -132,6 +138,7 @@ test("the answer is shown even if its program can't be written", async () => {
   course.write('.grades/answers/lab1a1', '');
   const out = await run('solution lab1a1');
   expect(out).toMatch(/^Answer A1:[^]*cannot be written to \.grades\/answers/);
+  expect(out).toContain('\n  Read: notes/21-security.md#forgery\n');
   expect(out).not.toContain('--entry');
 });
 

@@ -55,6 +55,17 @@ test.each([
   expect(listDiffBlocks(page).flatMap(listShownHunks)).toHaveLength(count);
 });
 
+test('imports are hidden, but not the changes on either side of them', () => {
+  const write = (word) => `// ${word}\nimport {\n  ${word},\n} from 'x';\n\nf(\n  ${word},\n);\n`;
+  const page = fill(block('a.ts'), write('a'), write('b'));
+  const shown = listDiffBlocks(page).flatMap(listShownHunks);
+  expect(shown.map(({ offset, lines }) => [offset, ...lines])).toEqual([
+    [0, '-// a', '+// b'],
+    [5, ' f(', '-  a,', '+  b,', ' );'],
+  ]);
+  expect(applyPage(page, 'a.ts', write('a'))).toBe(write('b'));
+});
+
 test.each([
   ['No block.', 'Add an empty'],
   [block('a.ts from="z"'), 'matches 0'],

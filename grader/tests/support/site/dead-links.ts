@@ -22,6 +22,13 @@ const listAttributes = (page: string, names: string): string[] =>
 const listDataLinks = (script: string): string[] =>
   [...script.matchAll(/"([\w.-]+\.html(?:#[^"]*)?)"/g)].map(([, href = '']) => href);
 
+function listLinks(name: string, text: string): string[] {
+  if (name.includes('editor-data')) return listDataLinks(text);
+  // A worked answer's script has its HTML in a string.
+  const page = name.endsWith('.js') ? text.replaceAll('\\"', '"') : text;
+  return listAttributes(page, 'href|src|srcset');
+}
+
 /**
  * @param isBuiltSeparately whether a missing file is a separately built script or style sheet
  * @returns `page → URL` for each link whose file, anchor or figure doesn't exist
@@ -30,7 +37,7 @@ export function findDeadLinks(
   files: SiteFiles,
   isBuiltSeparately: (file: string) => boolean,
 ): string[] {
-  const texts = [...files].filter(([name]) => /\.html$|editor-data/.test(name));
+  const texts = [...files].filter(([name]) => /\.html$|editor-data|answers\/\w+\.js$/.test(name));
   const pages = new Map(texts.map(([name, text]) => [name, String(text)]));
   const anchors = new Map([...pages].map(([name, text]) => [name, listAttributes(text, 'id')]));
   const figures = new Map(
@@ -50,7 +57,7 @@ export function findDeadLinks(
     );
   };
   return [...pages].flatMap(([name, text]) =>
-    (name.endsWith('.js') ? listDataLinks(text) : listAttributes(text, 'href|src|srcset'))
+    listLinks(name, text)
       .filter((href) => !/^https?:/.test(href) && !isAlive(name, href))
       .map((href) => `${name} → ${href}`),
   );

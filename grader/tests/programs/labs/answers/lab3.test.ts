@@ -176,7 +176,7 @@ const MISTAKES = [
     killer: '3b-concurrent',
     seed: 10,
     mistake: 'credits the success of a retry to the rejected request',
-    from: /(async replicate.*?)\)(.*?Match\(progress, )(args.*?)\);(.*?replicate\(peer, progress)/s,
+    from: /(async replicate.*?)\)(.*?Match\(progress, )(args.*?)\);(.*?await.*?progress)/s,
     to: '$1, end?: number)$2end ?? $3);$4, end ?? $3',
   },
   {
