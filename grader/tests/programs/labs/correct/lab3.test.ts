@@ -1,3 +1,11 @@
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { finishGrade, grade } from '../../../../engine/grade.ts';
+import { gradingFolder } from '../../../../engine/paths.ts';
+import { findLab } from '../../../../labs/run-scenario.ts';
+import { openKeepingHost } from '../../../support/open-one-host.ts';
+import { describeFailure } from '../describe-failure.ts';
+import { VARIANT_SEEDS } from './plan-seeds.ts';
 import { testCorrectPrograms } from './shared-tests.ts';
 
 testCorrectPrograms('lab3', [
@@ -8,3 +16,15 @@ testCorrectPrograms('lab3', [
   ['3e-time-limits', 'mutants/e3-impatient-reader.ts'],
   ['3e-members-limits', 'mutants/e4-needs-a-fast-reply.ts'],
 ]);
+
+test('before E1 and E2, reads pass every scenario of E3 except 3e-swarm', async () => {
+  const lab = findLab('lab3');
+  const pool = await openKeepingHost(lab);
+  onTestFinished(() => pool.workers.end());
+  const target = { lab, part: lab.parts.at(-1), step: 'E3' };
+  const entry = path.join(gradingFolder(lab), 'variants/reads-first.ts');
+  const options = { target, entry, seeds: VARIANT_SEEDS, showsOneRun: true };
+  const { rows } = await finishGrade(grade(options, pool));
+  expect(rows.length).toBeGreaterThan(1);
+  expect(rows.flatMap(describeFailure)).toMatchObject([{ id: '3e-swarm' }]);
+});
