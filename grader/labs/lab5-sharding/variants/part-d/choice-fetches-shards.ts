@@ -1,0 +1,119 @@
+/**
+ * "The new owner's servers may fetch their shards themselves". The controller only writes
+ * configurations. Each group's leader reads them in order, and fetches the group's new shards.
+ * Also, a transaction returns before the groups have its decision.
+ */
+import type { Millis, Plain } from '#harness';
+import type { Raft } from '#lab3';
+import { startWith } from '../../../../../labs/lab5-sharding/node.ts';
+import type {
+  CreateGroup,
+  CreateTransactionClerk,
+  GroupId,
+  MoveArgs,
+  Shard,
+} from '../../../../../labs/lab5-sharding/types.ts';
+import { movesOf, type Move } from '../../../../../solutions/lab5-sharding/balance.ts';
+import { Configs } from '../../../../../solutions/lab5-sharding/configs.ts';
+import { ShardController } from '../../../../../solutions/lab5-sharding/controller.ts';
+import type { StepCommand } from '../../../../../solutions/lab5-sharding/group.ts';
+import { parts } from '../../../../../solutions/lab5-sharding/index.ts';
+import {
+  TransactionalClerk,
+  TransactionGroup,
+} from '../../../../../solutions/lab5-sharding/transactions.ts';
+
+const POLL_INTERVAL: Millis = 100;
+
+/** C1: "A freeze must then also say which configuration gave the shard to the old owner". */
+type FreezeArgs = MoveArgs & { readonly since?: number };
+
+class FetchingGroup extends TransactionGroup {
+  protected override applyStep(command: StepCommand & FreezeArgs): Plain {
+    const { shard, since = 0 } = command;
+    const hasArrived = (this.holdings[shard]?.num ?? 0) >= since;
+    return hasArrived ? super.applyStep(command) : { status: 'unknown' };
+  }
+}
+
+/** Runs on each server of a group, and sends the requests that the controller usually sends. */
+class Fetcher extends ShardController {
+  /** For each shard, the configuration that gave it to its current owner. */
+  readonly #since = new Map<Shard, number>();
+
+  async followConfigs(id: GroupId, isLeader: () => boolean): Promise<void> {
+    for (;;) {
+      while (!isLeader() || !(await this.configs.readNext())) await this.env.sleep(POLL_INTERVAL);
+      const { previous, newest } = this.configs;
+      for (const move of movesOf(previous, newest)) {
+        const since = this.#since.get(move.shard) ?? 0;
+        this.#since.set(move.shard, move.num);
+        if (newest.shards[move.shard] === id)
+          this.env.spawn('fetch', () => this.#fetch(move, since));
+      }
+    }
+  }
+
+  /** A new leader starts over, because B5's delete needs an `ok` from the install. */
+  async #fetch({ shard, num, from, to }: Move, since: number): Promise<void> {
+    const args: FreezeArgs = { shard, num, since };
+    const state = from && ((await this.ask(from, 'FreezeShard', args))?.state ?? null);
+    if (from && !state) return;
+    await this.ask(to, 'InstallShard', { shard, num, state });
+    if (from) await this.ask(from, 'DeleteShard', { shard, num });
+  }
+
+  /** This design has no completion record, so a request is retried until it succeeds. */
+  protected override async isOver(): Promise<boolean> {
+    return false;
+  }
+}
+
+class WritingController extends ShardController {
+  protected override async finish(): Promise<void> {}
+}
+
+const createGroup: CreateGroup = (env, options, directory, createRaft) => {
+  let raft: Raft | undefined;
+  const group = new FetchingGroup(env, options, (...args) => (raft = createRaft(...args))).start();
+  const fetcher = new Fetcher(env, new Configs(env, directory));
+  const isLeader = (): boolean => raft?.status().isLeader === true;
+  env.spawn('follow the map', () => fetcher.followConfigs(options.id, isLeader));
+  return group;
+};
+
+/** Returns as soon as its decision is recorded. The groups are notified later. */
+class LateTellingClerk extends TransactionalClerk {
+  /**
+   * A second clerk that notifies the groups in the background, one decision at a time. The main
+   * clerk can't do this, because it may already be busy with its next call.
+   */
+  protected teller: TransactionalClerk | undefined;
+  protected telling: Promise<void> = Promise.resolve();
+
+  constructor(
+    ...all: [...ConstructorParameters<typeof TransactionalClerk>, teller?: TransactionalClerk]
+  ) {
+    const [env, directory, teller] = all;
+    super(env, directory);
+    this.teller = teller;
+  }
+
+  protected override async tell(...asked: Parameters<TransactionalClerk['tell']>): Promise<void> {
+    const teller = this.teller as LateTellingClerk | undefined;
+    if (!teller) return super.tell(...asked);
+    this.telling = this.telling.then(() => teller.tell(...asked));
+    this.env.spawn('tell', () => this.telling);
+  }
+}
+
+const createTransactionClerk: CreateTransactionClerk = (env, directory) =>
+  new LateTellingClerk(env, directory, new LateTellingClerk(env, directory));
+
+export const start = startWith({
+  ...parts,
+  createGroup,
+  createTransactionGroup: createGroup,
+  createTransactionClerk,
+  createController: (env, directory) => new WritingController(env, new Configs(env, directory)),
+});
