@@ -23,6 +23,8 @@ export const Part = z.strictObject({
    * assignment may fail them. The second look and `soak` run them, but grading never does.
    */
   unscored: z.array(z.string()).default([]),
+  /** The numbers of this part's questions in notes/questions.md, which are consecutive. */
+  questions: z.array(z.string()).default([]),
   /** The level of the website's game that illustrates this part's main idea. */
   level: z.string().optional(),
   /** An optional extra part, which doesn't count toward the 100 points or affect the exit code. */

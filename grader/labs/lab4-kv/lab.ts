@@ -14,6 +14,7 @@ export const lab4: LabManifest = {
     {
       id: 'A',
       title: 'a store on Raft',
+      questions: ['4.1', '4.2'],
       points: 30,
       hours: '5–8',
       files: ['store.ts', 'replica.ts', 'server.ts'],
@@ -36,6 +37,7 @@ export const lab4: LabManifest = {
     {
       id: 'B',
       title: 'exactly once',
+      questions: ['4.3', '4.4'],
       points: 40,
       hours: '6–10',
       files: ['clerk.ts', 'sessions.ts', 'server.ts'],
@@ -58,6 +60,7 @@ export const lab4: LabManifest = {
     {
       id: 'C',
       title: 'bounded memory',
+      questions: ['4.5', '4.6'],
       points: 30,
       hours: '5–8',
       files: ['replica.ts', 'server.ts', 'sessions.ts', 'clerk.ts'],

@@ -13,6 +13,7 @@ export const lab5: LabManifest = {
     {
       id: 'A',
       title: 'the shard map',
+      questions: ['5.1'],
       points: 25,
       hours: '4–6',
       files: ['balance.ts', 'configs.ts', 'controller.ts'],
@@ -37,6 +38,7 @@ export const lab5: LabManifest = {
     {
       id: 'B',
       title: 'shard migration',
+      questions: ['5.2', '5.3', '5.4'],
       points: 45,
       hours: '8–11',
       files: ['holdings.ts', 'group.ts', 'clerk.ts', 'controller.ts'],
@@ -70,6 +72,7 @@ export const lab5: LabManifest = {
     {
       id: 'C',
       title: 'interrupted migrations',
+      questions: ['5.5', '5.6'],
       points: 30,
       hours: '5–7',
       files: ['holdings.ts', 'controller.ts'],

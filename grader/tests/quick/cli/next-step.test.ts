@@ -89,7 +89,7 @@ test.each([undefined, { step: 'nonsense', places: [] }])(
 test('a part that is complete for the first time says what comes next', () => {
   expect(nextStepLines(gradeWith(['pass', 'fail'], 'A'), style)).toEqual([
     'Part A is complete.',
-    'Try its main idea in the game: break-it.html#level=pays-twice (npm run notes)',
+    'Do you know why it works? Try question 1.1: notes/questions.md#lab-1',
     'Next: step B1 (call IDs).',
     'Open labs/lab1-rpc/server.ts.',
     'The assignment: labs/lab1-rpc/README.md, "Part B"',
@@ -97,6 +97,20 @@ test('a part that is complete for the first time says what comes next', () => {
   expect(nextStepLines(gradeWith(['pass', 'fail']), style)).toEqual([
     'A1 ✓  A2 ✓  A3 ✓  A4 ✓  A5 ✓  B1 call IDs ← you are here',
   ]);
+});
+
+test.each([
+  ['lab1', 'B', 'Do you know why it works? Try questions 1.2 and 1.3: notes/questions.md#lab-1'],
+  ['lab5', 'B', 'Do you know why it works? Try questions 5.2 to 5.4: notes/questions.md#lab-5'],
+  ['lab7', 'A', 'Try its main idea in the game: break-it.html#level=back-in-time (npm run notes)'],
+  ['lab6', 'A', undefined],
+  ['lab3', 'E', undefined],
+])('after part %s %s, the report points only to what exists', (id, letter, line) => {
+  const grade = gradeWith([]);
+  const lab = findLab(id);
+  const completed = lab.parts.filter((part) => part.id === letter);
+  const lines = nextStepLines({ ...grade, result: { lab, parts: [], rows: [] }, completed }, style);
+  expect([lines[0], lines[1]]).toEqual([`Part ${letter} is complete.`, line]);
 });
 
 test('no part is called complete while an earlier one fails', () => {
@@ -218,7 +232,7 @@ test('the next step is never a completed step or a challenge', () => {
 
 test('a lab is not complete while a step has passed only with earlier code', () => {
   const grade = gradePartAfter('D', (step) => step < 'E');
-  expect(nextStepLines({ ...grade, outdatedSteps: ['C2'] }, style).slice(1)).toEqual([
+  expect(nextStepLines({ ...grade, outdatedSteps: ['C2'] }, style).slice(2)).toEqual([
     "Every required step has passed, but some haven't been graded since your last edit.",
     'To finish the lab: npm run grade lab1',
   ]);

@@ -170,4 +170,45 @@ testAnswers('lab1', [
     from: ' || !isMessage(datagram)',
     to: '',
   },
+  {
+    question: '1.1',
+    mistake: 'reports a timeout as a refusal',
+    from: "{ status: 'unknown' }",
+    to: "{ status: 'refused', reason: 'no-such-method' }",
+  },
+  {
+    question: '1.2',
+    mistake: 'gives all clients of a node the same ID',
+    from: /(const clientId = .*)env\.random\(\)/,
+    to: '$1 0',
+  },
+  {
+    question: '1.3',
+    mistake: 'executes a duplicate of a running call',
+    from: 'inProgress.has(id)',
+    to: 'false',
+  },
+  {
+    question: '1.4',
+    mistake: 'saves the ledger and the result separately',
+    from: 'save({ books, memory',
+    to: 'save({ books }); env.disk.save({ memory',
+  },
+  {
+    question: '1.5',
+    mistake: 'executes a duplicate of a forgotten call',
+    from: 'header.number < record.watermark',
+    to: 'false',
+  },
+  {
+    question: '1.6',
+    mistake: 'resumes an intent with a new ID',
+    from: /this.start\(name, intent\);(?=\s+\}\s+\}\s+intend)/,
+    to: `{
+      const fresh = { ...intent, number: this.memory.nextNumber };
+      const intents = { ...this.memory.intents, [name]: fresh };
+      this.save({ nextNumber: fresh.number + 1, intents });
+      this.start(name, fresh);
+    }`,
+  },
 ]);

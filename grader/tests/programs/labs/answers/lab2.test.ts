@@ -85,4 +85,40 @@ testAnswers('lab2', [
     from: /(completedBy: (journal.*),)([^]*map: this.maps.map).*/,
     to: '$1 old: $2, $3((task) => (task.old ? null : task.completedBy)),',
   },
+  {
+    question: '2.1',
+    mistake: 'writes straight to the output file',
+    from: /write\(temporary, lines\);\s+await files.rename.*/,
+    to: 'write(outputName(partition), lines);',
+  },
+  {
+    question: '2.2',
+    mistake: 'reduces once every map task is assigned',
+    from: 'this.maps.every(isCompleted)',
+    to: '!this.maps.some(isWaiting)',
+  },
+  {
+    question: '2.3',
+    mistake: 'takes a long task for a dead worker',
+    from: /(?<!let )lastReplyAt = this.env.now\(\);/,
+    to: '',
+  },
+  {
+    question: '2.4',
+    mistake: 'reports lost output as empty',
+    from: '[partition] ?? null',
+    to: "[partition] ?? '[]'",
+  },
+  {
+    question: '2.5',
+    mistake: 'reuses a temporary name after a restart',
+    from: 'env.random()',
+    to: 'partition',
+  },
+  {
+    question: '2.6',
+    mistake: 'starts no backups',
+    from: / \?\? .*needsBackup.*;/,
+    to: ';',
+  },
 ]);

@@ -248,6 +248,48 @@ const MISTAKES = [
     from: "return this.isStill('leader', args.term)",
     to: '$& && reply.success',
   },
+  {
+    question: '3.1',
+    mistake: 'waits for votes from an earlier term, and counts them',
+    from: /('RequestVote', args), CALL_OPTIONS(.*?)!this.isStill\('candidate', args.term\)/s,
+    to: "$1$2this.role !== 'candidate'",
+  },
+  {
+    question: '3.2',
+    mistake: 'forgets its vote in a restart',
+    from: "env.disk.load('votedFor') ?? null",
+    to: 'null',
+  },
+  {
+    question: '3.3',
+    mistake: 'votes without comparing logs',
+    from: ' && isUpToDate(args, this.logEnd())',
+    to: '',
+  },
+  {
+    question: '3.4',
+    mistake: 'truncates its log after every request',
+    from: /(entries.slice\(offset\)\);\s+\}\s+\}\s+return) log;/,
+    to: '$1 cutFrom(log, prevLogIndex + entries.length + 1);',
+  },
+  {
+    question: '3.5',
+    mistake: 'commits an old entry by counting replicas',
+    from: 'termAt(log, index) === currentTerm',
+    to: 'true',
+  },
+  {
+    question: '3.6',
+    mistake: 'restarts with an empty log',
+    from: /(load\('votedFor'\).*\s+this.log =).*/,
+    to: '$1 emptyLog;',
+  },
+  {
+    question: '3.7',
+    mistake: 'discards its whole log for any snapshot',
+    from: 'termAt(log, lastIncludedIndex) === lastIncludedTerm',
+    to: 'false',
+  },
 ];
 
 testAnswers('lab3', MISTAKES, [

@@ -205,6 +205,43 @@ const mistakes = [
     from: 'if (seen !== undefined)',
     to: 'if (seen)',
   },
+  {
+    question: '4.1',
+    mistake: "answers a get from the leader's own copy",
+    from: 'const submitted = await this.replica.submit(request);',
+    to: `if (request.operation.op === 'get' && this.replica.raft.status().isLeader)
+      return { status: 'ok', answer: this.peek(request.operation.key) }; $&`,
+  },
+  {
+    question: '4.2',
+    mistake: 'matches a result by its index alone',
+    from: 'this.waiting.get(index)?.tag === tag',
+    to: 'true',
+  },
+  {
+    question: '4.3',
+    mistake: 'executes a retry again',
+    from: 'sequenceNum <= last.sequenceNum',
+    to: 'sequenceNum < last.sequenceNum',
+  },
+  {
+    question: '4.4',
+    mistake: 'answers a retry with the current value',
+    from: 'answer: last.answer',
+    to: 'answer: kv.read(state, operation.key)',
+  },
+  {
+    question: '4.5',
+    mistake: 'restores no sessions',
+    from: 'this.state = data;',
+    to: 'this.state = { ...data, sessions: [] };',
+  },
+  {
+    question: '4.6',
+    mistake: 'takes an expired session for a new one',
+    from: /(const last = state.sessions.find.*);/,
+    to: '$1 ?? { sequenceNum: 0 };',
+  },
 ];
 
 const choices = ['A3', 'D1'].map((step) => ({

@@ -104,8 +104,7 @@ testAnswers('lab5', [
     to: 'this.id = env.id',
   },
   {
-    step: 'B5',
-    killer: '5b-lost-reply',
+    question: '5.4',
     mistake: 'drops the data during the freeze',
     from: '{ ...held, num, isFrozen: true }',
     to: '{ state: null, num, isFrozen: true }',
@@ -230,5 +229,36 @@ testAnswers('lab5', [
     mistake: 'records decisions with the clerk that reads the map',
     from: 'this.record(this.decisions',
     to: 'this.record(this.configs.directory',
+  },
+  {
+    question: '5.1',
+    mistake: 'writes a configuration with a put',
+    from: "op: 'cas', key, expected: null",
+    to: "op: 'put', key",
+  },
+  {
+    question: '5.2',
+    mistake: 'checks for a freeze only on arrival',
+    from: /(\(request\) =>)( this.submit.*)!held \|\| !isServing\(held\)/s,
+    to: `$1 this.holdings[shardOf(request.operation.key)]?.isFrozen
+      ? { status: 'wrong-group' } : $2 !held?.state`,
+  },
+  {
+    question: '5.3',
+    mistake: "leaves the group's ID out of a client ID",
+    from: 'this.id = group.id',
+    to: "this.id = ''",
+  },
+  {
+    question: '5.5',
+    mistake: 'installs for any number',
+    from: 'held && num <= held.num',
+    to: 'false',
+  },
+  {
+    question: '5.6',
+    mistake: 'finishes only its own migrations',
+    from: /(await this.configs.read\(\);)\s+await this.finishNewest\(\);/g,
+    to: '$1',
   },
 ]);
