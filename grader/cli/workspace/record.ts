@@ -14,6 +14,9 @@ export const COURSE_ARCHIVE = '.course/course.tgz';
 /** Where npm installs the course. */
 export const INSTALLED_COURSE = 'node_modules/partial-failure';
 
+/** The instructions for coding assistants. A clone has them in `labs/`. */
+export const AGENTS_FILE = 'AGENTS.md';
+
 export const RECORD_FORMAT = 1;
 
 const WorkspaceRecord = z.object({

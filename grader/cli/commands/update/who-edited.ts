@@ -9,7 +9,12 @@ import * as z from 'zod';
 import { listWrittenNames } from '../../../engine/install/list-folder.mjs';
 import type { Files } from '../../workspace/course-files.ts';
 import { formatJson } from '../../workspace/workspace-settings.ts';
-import { hashFile, RECORD_FILE, type WorkspaceRecord } from '../../workspace/record.ts';
+import {
+  AGENTS_FILE,
+  hashFile,
+  RECORD_FILE,
+  type WorkspaceRecord,
+} from '../../workspace/record.ts';
 import { COPIES_FOLDER, readIfThere, type CourseChange } from './course-update.ts';
 import { Repository } from './repository.ts';
 
@@ -96,8 +101,9 @@ export function createEditDetector(root: string, record: WorkspaceRecord) {
   return (file: string): boolean => {
     if (isEditedOutsideUpdate(repository, file)) return true;
     // The first update restores missing files. After that, a missing file must have been deleted by
-    // the student.
-    if (!fs.existsSync(path.join(root, file))) return pastUpdates.length > 0;
+    // the student. Students are invited to delete `AGENTS_FILE`, so it's never restored.
+    if (!fs.existsSync(path.join(root, file)))
+      return pastUpdates.length > 0 || file === AGENTS_FILE;
     const changedAt = readChangeTime(path.join(root, file));
     return installTimes.every((time) => Math.abs(changedAt - time) > SAME_BATCH_MS);
   };

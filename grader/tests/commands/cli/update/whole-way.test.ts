@@ -12,14 +12,14 @@ import { copyCourse, type } from './real-course.ts';
 const UNTOUCHED = 'labs/lab1-rpc/sealed-net.ts';
 const QUICK = ['--seeds', '1', '--jobs', '1'];
 
-/** The next version, with extended skeletons. */
+/** The next version, with extended skeletons, and without instructions for assistants. */
 function releaseNext(): Folder {
   const course = copyCourse();
   linkPackages(course.top);
   const manifest = course.read('package.json')?.replace(/"version": ".*"/, '"version": "99.0.0"');
   for (const file of [CLIENT, UNTOUCHED])
     course.write(withSkeleton(file, `${course.read(file)}// Read the note first.\n`));
-  return course.write({ 'package.json': manifest });
+  return course.write({ 'package.json': manifest, 'labs/AGENTS.md': undefined });
 }
 
 test('end to end: a student edits, updates and zips a handout, and class grades it', () => {
@@ -40,6 +40,7 @@ test('end to end: a student edits, updates and zips a handout, and class grades 
   const updated = type(student, 'update', newer.top);
   expect(updated).toEqual({ code: 0, out: expect.stringContaining('+// Read the note first.') });
   expect(updated.out).toContain('to 99.0.0');
+  expect(updated.out).toContain('AGENTS.md was removed.');
   expect(student.readAll()).toMatchObject({ ...work, [UNTOUCHED]: newer.read(UNTOUCHED) });
   expect(readWorkspaceRecord(student.top)?.choices).toEqual(chosen);
   expect(fs.readdirSync(student.path('labs')).filter((one) => one.startsWith('lab'))).toHaveLength(

@@ -181,6 +181,24 @@ test("applies an instructor's weekly edits and keeps the student's", async () =>
   expect(fourth.out).toContain(`${TASK} no longer has your instructor's earlier edits.`);
 });
 
+const AGENTS = 'AGENTS.md';
+
+test.each<[string, string | undefined, Texts, Texts, string | undefined]>([
+  ['is added to an older workspace', undefined, {}, {}, 'new'],
+  ["doesn't replace the student's own", undefined, { [AGENTS]: 'mine' }, {}, 'mine'],
+  ["keeps the student's edit", 'old', { [AGENTS]: 'mine' }, { [AGENTS]: 'policy' }, 'mine'],
+  ['stays deleted', 'new', { [AGENTS]: undefined }, {}, undefined],
+  ['stays deleted if it has changed', 'old', { [AGENTS]: undefined }, {}, undefined],
+  ["gets the instructor's edit", 'old', {}, { [AGENTS]: 'policy' }, 'policy'],
+  ['is removed by the instructor', 'old', {}, { [AGENTS]: undefined }, undefined],
+])('AGENTS.md %s', async (_, received, byStudent, byInstructor, expected) => {
+  const student = await createHandout('1.1.0', received ? { [AGENTS]: received } : {});
+  student.write(byStudent);
+  if (byStudent[AGENTS]) editLater(student, AGENTS, byStudent[AGENTS]);
+  const newer = (await createHandout('1.2.0', { [AGENTS]: 'new' })).write(byInstructor);
+  expect([(await student.update(newer.top)).code, student.read(AGENTS)]).toEqual([0, expected]);
+});
+
 test('uses git history to attribute edits in a repository created from a template', async () => {
   const handout = (await createWeek({ [TASK]: 'until 4 March\n', 'old.md': 'old\n' })).commit();
   const student = (await createWeek({ [TASK]: 'until 4 March\n', 'old.md': 'old\n' })).commit({

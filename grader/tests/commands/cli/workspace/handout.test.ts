@@ -155,6 +155,15 @@ describe('a workspace with all labs', () => {
     expect(kinds).toEqual(['skeleton', 'given', 'editable']);
   });
 
+  test("has the assistants' instructions once, and turns off inline suggestions", () => {
+    const copies = [...opened.texts].filter(([file]) => file.endsWith('AGENTS.md'));
+    const source = fs.readFileSync(path.join(ROOT, 'labs/AGENTS.md'), 'utf8');
+    expect(copies).toEqual([['AGENTS.md', source]]);
+    expect(JSON.parse(opened.texts.get('.vscode/settings.json') ?? '')).toMatchObject({
+      'editor.inlineSuggest.enabled': false,
+    });
+  });
+
   test('has no scenario, mutant or solution source, even once installed', () => {
     const spoiling = listSpoilingLines();
     expect(spoiling.size).toBeGreaterThan(1000);
@@ -249,6 +258,8 @@ describe('a handout', () => {
     expect(offering.map(([file]) => file)).toEqual([]);
     expect(findSpoilers(texts, listSpoilingLines())).toEqual([]);
     expect(findAnswerOffers(texts)).toEqual([]);
+    const commands = texts.get('AGENTS.md')?.match(/(?<=npm run )[\w-]+/g);
+    expect(commands).toEqual(['progress', 'hint', 'explain', 'replay']);
     expect(
       [...texts.keys()].flatMap((file) => /\/suites\/week-5\/(.*)/.exec(file)?.[1] ?? []),
     ).toEqual(['lab.ts', `scenarios/${lab3.example.scenario}.ts`]);
