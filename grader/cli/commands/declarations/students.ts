@@ -196,6 +196,7 @@ export const STUDENT_COMMANDS = {
     examples: [
       ['lab1b', 'list the Part B files to be replaced'],
       ['lab1b -- --yes', 'replace those files'],
+      ['lab1 -- --restore passed', 'show your edits since the code last passed'],
       ['-- --given', 'restore modified given files'],
     ],
     flags: {
@@ -204,7 +205,7 @@ export const STUDENT_COMMANDS = {
       answer: { description: "use a step's worked answer instead of the skeletons" },
       restore: {
         value: 'BACKUP',
-        description: 'put back your files from this folder in .grades/before-reset',
+        description: 'put back a backup, or "passed" for your last passing code',
       },
     },
     conflicts: [

@@ -38,18 +38,22 @@ export function readLabFiles({ lab, programs }: CourseTexts, root: string): Prog
 
 export type Backup = { readonly folder: string; readonly files: ProgramFiles };
 
+/** Reads those of the folders that have files of this lab. */
+export const readBackups = (course: CourseTexts, folders: readonly string[]): Backup[] =>
+  folders.flatMap((folder) => {
+    const files = [...readLabFiles(course, folder)].filter(([, text]) => text !== UNREADABLE);
+    return files.length > 0 ? { folder, files: new Map(files) } : [];
+  });
+
 /** Lists the backups that have files of this lab, newest first. */
 export function listBackups(course: CourseTexts): Backup[] {
   const isFolder = fs.existsSync(BACKUPS_FOLDER) && fs.statSync(BACKUPS_FOLDER).isDirectory();
   const names = isFolder ? fs.readdirSync(BACKUPS_FOLDER).toSorted().toReversed() : [];
-  return names.flatMap((name) => {
-    const folder = path.join(BACKUPS_FOLDER, name);
-    const files = [...readLabFiles(course, folder)].filter(([, text]) => text !== UNREADABLE);
-    return files.length > 0 ? { folder, files: new Map(files) } : [];
-  });
+  const folders = names.map((name) => path.join(BACKUPS_FOLDER, name));
+  return readBackups(course, folders);
 }
 
-export const formatRestoreArgs = (lab: Lab, { folder }: Backup): string =>
+export const formatRestoreArgs = (lab: Lab, { folder }: Pick<Backup, 'folder'>): string =>
   `${lab.id} -- --restore ${quoteForShell(path.basename(folder))}`;
 
 /**

@@ -5,12 +5,14 @@ import type { ProgramFiles } from '../../../engine/answers/answers.ts';
 import { displayPath } from '../../../engine/paths.ts';
 import { readStepRecord } from '../../../engine/saved/step-record.ts';
 import { describeWriteError } from '../../../engine/saved/write-errors.ts';
+import { diffLines } from '../../../formats/text/diff-lines.ts';
 import { detectStyle, wrapText } from '../../../formats/text/terminal-style.ts';
 import { joinNames } from '../../../kit/values.ts';
 import { createPrinter } from '../../terminal/printer.ts';
-import { describeWayBack, type Backup } from './backups.ts';
+import { describeWayBack, formatRestoreArgs, type Backup } from './backups.ts';
 import type { CourseTexts } from './course-texts.ts';
 import { findUsedFiles } from './imports.ts';
+import { readProgramBytes, savePassingVersion } from './passing-versions.ts';
 import type { FilePlan } from './plan-files.ts';
 import { BACKUPS_FOLDER, backUpFiles, replaceFiles } from './replace-files.ts';
 import { recordProgress, saveProgress, type NewProgress } from './reset-progress.ts';
@@ -25,6 +27,8 @@ export type Replacement = {
   /** The arguments that ask for this replacement, up to where `--yes` goes. */
   readonly args: string;
   readonly backup?: Backup;
+  /** Set if `backup` is a passing version. `older` is the version before it. */
+  readonly passing?: { readonly older: Backup | undefined };
 };
 
 const listChangedFiles = ({ current, plan: { next } }: Replacement): string[] =>
@@ -81,6 +85,38 @@ function describeChanges(replacement: Replacement, changed: string[], width: num
   ];
 }
 
+/** Shows what going back would undo, since the student may have done real work meanwhile. */
+const describeEdits = (replacement: Replacement, changed: string[]): string[] =>
+  changed.flatMap((file) => [
+    `In ${toWorkspacePath(replacement, file)}, going back adds (+) and removes (-) these lines:`,
+    ...diffLines(replacement.current.get(file) ?? '', replacement.plan.next.get(file) ?? ''),
+    '',
+  ]);
+
+function describeConfirmation(replacement: Replacement, changed: string[]): string[] {
+  const { course, current, args } = replacement;
+  const command = `npm run reset ${args} --yes`;
+  if (changed.length === 0) return [`To restore its progress, run: ${command}`];
+  return [
+    changed.some((file) => course.isOwn(current, file))
+      ? `Your own work will be saved in ${displayPath(BACKUPS_FOLDER)}.`
+      : 'None of these files has your own work.',
+    `To continue, run: ${command}`,
+  ];
+}
+
+function describeOlderVersion({ course, passing }: Replacement): string[] {
+  if (!passing?.older) return [];
+  const args = formatRestoreArgs(course.lab, passing.older);
+  return [`To see the version before it, run: npm run reset ${args}`];
+}
+
+/** After an experiment, the replaced files usually aren't work that the student wants back. */
+const describeUndo = ({ course }: Replacement, folder: string): string[] => [
+  `Your previous files are in ${displayPath(folder)}. To undo this reset, run:`,
+  `  npm run reset ${formatRestoreArgs(course.lab, { folder })} --yes`,
+];
+
 /** Writes the changes. A restored file keeps its encoding and its line endings. */
 function writeChanges(replacement: Replacement, changed: string[], saved?: string): void {
   const { plan, backup } = replacement;
@@ -105,27 +141,30 @@ export async function replaceProgram(
   replacement: Replacement,
   isConfirmed: boolean,
 ): Promise<void> {
-  const { course, current, plan, progress, source, args } = replacement;
+  const { course, current, plan, progress, source, backup, passing } = replacement;
   const style = detectStyle();
   const print = createPrinter(style);
   const changed = listChangedFiles(replacement);
   const hasOwnWork = changed.some((file) => course.isOwn(current, file));
+  if (passing && !isConfirmed) print(...describeEdits(replacement, changed));
   if (changed.length === 0) print(`Your files already match ${source}. No file was changed.`);
   else print(...describeChanges(replacement, changed, style.width));
-  if (!isConfirmed && changed.length > 0)
+  if (!isConfirmed && (changed.length > 0 || passing))
     return print(
-      hasOwnWork
-        ? `Your own work will be saved in ${displayPath(BACKUPS_FOLDER)}.`
-        : 'None of these files has your own work.',
-      `To continue, run: npm run reset ${args} --yes`,
+      ...describeConfirmation(replacement, changed),
+      ...describeOlderVersion(replacement),
     );
   const saved = hasOwnWork ? backUp(replacement, changed) : undefined;
   writeChanges(replacement, changed, saved);
   if (changed.length > 0) print('', 'Done.');
-  print(...describeWayBack(course, plan.next, saved));
+  if (!passing) print(...describeWayBack(course, plan.next, saved));
+  else print(...(saved ? describeUndo(replacement, saved) : describeOlderVersion(replacement)));
   try {
     if (saved !== undefined) saveProgress(course.lab, current, saved);
     if (isConfirmed) await recordProgress(course.lab, progress);
+    // The next experiment starts from this version, even if a newer one has passed.
+    if (passing && backup)
+      savePassingVersion(course.lab, readProgramBytes(course.lab, backup.folder));
   } catch (error) {
     print(
       `Your progress could not be updated: ${describeWriteError(error)}.`,

@@ -16,9 +16,10 @@ import {
 import { readAnswers, type ProgramFiles } from '../../../engine/answers/answers.ts';
 import { buildAnswerFiles, findAnswer, nameAnswer } from '../../../engine/answers/find-answer.ts';
 import { NO_ANSWER } from '../show-answer.ts';
-import { formatRestoreArgs, listBackups, readLabFiles } from './backups.ts';
+import { formatRestoreArgs, listBackups, readBackups, readLabFiles } from './backups.ts';
 import { findCommittedText } from './committed-text.ts';
 import { CourseTexts } from './course-texts.ts';
+import { listPassingVersions, PASSED } from './passing-versions.ts';
 import { planFiles, renameHelpers } from './plan-files.ts';
 import { backUpFiles, replaceFiles } from './replace-files.ts';
 import { replaceProgram, type Replacement } from './replace-program.ts';
@@ -111,7 +112,7 @@ function planSkeletons(
   return { course, current, plan, progress, source: 'the skeletons', args: `${name} --` };
 }
 
-/** `npm run reset lab1 -- --restore NAME` puts back the files of a backup. */
+/** `npm run reset lab1 -- --restore NAME` puts back the files of a backup or a passing version. */
 function planRestore(
   { lab, part }: GradeTarget,
   course: CourseTexts,
@@ -119,18 +120,30 @@ function planRestore(
   typed: string,
 ): Replacement {
   const backups = listBackups(course);
+  const versions = readBackups(course, listPassingVersions(lab));
   const name = path.win32.basename(typed); // Accept the folder's path too, with either slash.
-  const backup = backups.find(({ folder }) => path.basename(folder) === name);
+  const backup =
+    name === PASSED
+      ? versions[0]
+      : [...backups, ...versions].find(({ folder }) => path.basename(folder) === name);
   if (!backup) {
     const commands = backups.map((other) => `\n  npm run reset ${formatRestoreArgs(lab, other)}`);
     const others = backups.length > 0 ? ` Its backups, newest first:${commands.join('')}` : '';
-    throw new UsageError(`${lab.id} has no backup named ${name}.${others}`);
+    const problem =
+      name === PASSED
+        ? `No passing version of ${lab.id} has been saved here yet, so undo your edit by hand.`
+        : `${lab.id} has no backup named ${name}.`;
+    const passed = `\nFor your last passing code: npm run reset ${lab.id} -- --restore ${PASSED}`;
+    throw new UsageError(problem + others + (versions.length > 0 ? passed : ''));
   }
   const args = formatRestoreArgs(lab, backup);
   if (part) throw new UsageError(`A backup is restored as a whole. Run: npm run reset ${args}`);
   const plan = planFiles(course, current, backup.files);
   const progress = planRestoredProgress(lab, plan, backup.folder);
-  return { course, current, plan, progress, source: `backup ${name}`, args, backup };
+  const replacement = { course, current, plan, progress, args, backup };
+  if (!versions.includes(backup)) return { ...replacement, source: `backup ${name}` };
+  const source = `version ${path.basename(backup.folder)}`;
+  return { ...replacement, source, passing: { older: versions[versions.indexOf(backup) + 1] } };
 }
 
 export async function resetCommand({ words, flags }: CommandLine<'reset'>): Promise<number> {

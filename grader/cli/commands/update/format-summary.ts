@@ -1,5 +1,5 @@
 /** Formats the report that `npm run update` prints: what it kept, replaced, added and removed. */
-import { structuredPatch } from 'diff';
+import { diffLines } from '../../../formats/text/diff-lines.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import type { CourseUpdate } from './course-update.ts';
 import type { UpdateStep } from './plan-update.ts';
@@ -7,20 +7,9 @@ import { RESTORE_COMMAND } from '../../../engine/loader/replaced-files.ts';
 import { RECORD_FILE } from '../../workspace/record.ts';
 import { EDITS_FILE } from './who-edited.ts';
 
-const CONTEXT_LINES = 2;
-
 /** A diff between the old and new versions of a skeleton (a file of starter code). */
-function formatSkeletonDiff({ before, after }: UpdateStep): string[] {
-  if (!before || !after) return [];
-  const [older = '', newer = ''] = [before, after].map((text) =>
-    `${text}`.replaceAll('\r\n', '\n'),
-  );
-  const { hunks } = structuredPatch('', '', older, newer, '', '', { context: CONTEXT_LINES });
-  return hunks.flatMap(({ newStart, lines }) => [
-    `  @@ line ${newStart}`,
-    ...lines.map((line) => `  ${line}`.trimEnd()),
-  ]);
-}
+const formatSkeletonDiff = ({ before, after }: UpdateStep): string[] =>
+  before && after ? diffLines(String(before), String(after)) : [];
 
 function formatKeptFile(step: UpdateStep, copiesDir: string): string[] {
   const { file, kind, after, unmodifiedHashes, diskState } = step;

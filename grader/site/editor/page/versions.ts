@@ -59,6 +59,8 @@ export type VersionsContext = {
   readonly passingVersions: PassingVersions;
   /** Called after a restore. `path` is set if a single file was restored. */
   readonly onRestore: (path?: string) => void;
+  /** Called after restoring a version that passed these steps. */
+  readonly onRestorePassing: (steps: readonly string[]) => void;
 };
 
 function createPassingVersion(
@@ -73,6 +75,7 @@ function createPassingVersion(
     work.replaceLab(lab, version.files);
     close();
     onRestore();
+    context.onRestorePassing(version.steps);
   };
   const forget = (): void => {
     passingVersions.forget(version);

@@ -217,6 +217,7 @@ test('two concurrent grading runs both finish, and keep the best score', async (
     'scores.txt',
     'stamps.txt',
     'steps.txt',
+    'versions',
   ]);
   const failed = report().scenarios.filter(({ failure }) => failure?.rule !== undefined);
   const capsules = failed.map(({ id }) => `${id}.json`).toSorted();
