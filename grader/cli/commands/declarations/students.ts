@@ -196,7 +196,7 @@ export const STUDENT_COMMANDS = {
     examples: [
       ['lab1b', 'list the Part B files to be replaced'],
       ['lab1b -- --yes', 'replace those files'],
-      ['lab1 -- --restore passed', 'show your edits since the code last passed'],
+      ['lab1 -- --restore passed', 'show your edits since it last passed'],
       ['-- --given', 'restore modified given files'],
     ],
     flags: {
