@@ -50,7 +50,7 @@ const COMMAND = `
   });`;
 
 /** Matches the warning that npm isn't responding, which a busy machine can also trigger. */
-const SILENCE = /\nnpm is not responding.*/;
+const SILENCE = /\nStill waiting for npm.*/;
 
 /** Runs `COMMAND` in a child process. `mock` is JavaScript code to run before it. */
 function start(folder: string, mock = '', variables: NodeJS.ProcessEnv = {}) {
