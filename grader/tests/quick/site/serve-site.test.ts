@@ -19,6 +19,7 @@ test.each([
   response.resume();
   await server.close();
   expect(response.statusCode).toBe(status);
+  expect(response.headers['cross-origin-resource-policy']).toBe('same-origin');
 });
 
 test('a second start detects the running server, and reuses its port once it closes', async () => {
