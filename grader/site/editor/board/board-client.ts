@@ -30,7 +30,7 @@ export class BoardClient {
   async play(request: BoardRequest): Promise<BoardAnswer> {
     const worker = (this.#worker ??= await this.#start());
     if (!worker)
-      return { problem: { text: 'The board could not be loaded. Check your connection.' } };
+      return { problem: { text: 'The board could not be loaded. Please reload the page.' } };
     const send = (message: ToBoardWorker): void => worker.postMessage(message);
     return new Promise((resolve) => {
       worker.onerror = (error) => {

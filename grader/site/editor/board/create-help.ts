@@ -8,15 +8,22 @@ const COMMON = [
     'of up to 20 ms fire by themselves.',
 ];
 
+const SAVES =
+  'If a move made a node save, Crash just before repeats that move, but crashes the node before ' +
+  'the save.';
+
 const RAFT =
   'A server that has just heard from a leader may ignore a candidate. If so, fire its timer too.';
 
 /** For each lab: a first move, and more about its board. */
 const LABS: Readonly<Record<string, readonly [opening: string, ...more: string[]]>> = {
-  lab1: ['Press Deposit 10 to make a call.', 'The bank’s card shows what is on its disk.'],
+  lab1: ['Press Deposit 10 to make a call.', SAVES, 'The bank’s card shows what is on its disk.'],
   lab3: [
     'Press Timer on a server to start an election.',
+    'A follower’s timer starts an election, and a leader’s sends heartbeats. If a candidate only ' +
+      'repeats its requests, New term skips to its next election.',
     RAFT,
+    SAVES,
     'The cards are inferred from messages and disks. To see your variables, look at the lines ' +
       'that ran.',
   ],

@@ -15,8 +15,8 @@ function createHarm(harm: Finding): HTMLElement {
   const lines = [[html('strong', {}, headline)], [text, nameRule(harm)]];
   if (!expectedUntil) return createBox('harm', ...lines);
   const excuse =
-    'This need not be a bug yet: your program has to survive these moves only from step ' +
-    `${expectedUntil} on.`;
+    `Your program doesn’t have to survive these moves until step ${expectedUntil}. If you have ` +
+    'written that step, change “Last step written”.';
   return createBox('expected', ...lines, [excuse]);
 }
 
@@ -26,7 +26,7 @@ function createWarning(warning: Finding, { harm, played }: OwnBoard): HTMLElemen
   const isNew = move === played;
   const lead = html('b', {}, `${node} broke a rule${isNew ? '' : ` in move ${move}`}: `);
   if (!isNew) return createBox('warning', [lead, headline]);
-  const prompt = harm ? [] : [['No client has been harmed yet. Can you make it matter?']];
+  const prompt = harm ? [] : [['Keep playing: can you turn this into harm for a client?']];
   return createBox('warning', [lead, headline], [text, nameRule(warning)], ...prompt);
 }
 
@@ -54,7 +54,7 @@ function describeReplay(board: OwnBoard, before: OwnBoard | undefined): string {
   const isGone = before?.harm ? !board.harm : before?.warning && !board.warning && !board.harm;
   const moves = `${played} ${played === 1 ? 'move' : 'moves'}`;
   return [
-    before && played > 0 && `Replayed ${moves} on your changed code.`,
+    before && played > 0 && `Replayed ${moves} on your current code.`,
     skipped > 0 &&
       `${skipped} of the moves ${skipped === 1 ? 'was' : 'were'} skipped as no longer possible.`,
     isGone &&

@@ -61,6 +61,8 @@ export class TurnList {
       entries.findLast((entry) => entry[0].node === node && hasEffect(entry)) ??
       entries.find((entry) => hasEffect(entry)) ??
       entries[0];
+    // Without a recording, as after an endless loop, there is no telling what ran.
+    this.element.hidden = !recording;
     if (!recording || !first) {
       this.#list.replaceChildren(html('li', { class: 'none' }, 'None of your code ran.'));
       this.#panel?.element.replaceChildren();

@@ -1,20 +1,11 @@
 import type { BoardMove } from '../../../engine/host/board-task.ts';
+import { describeCommonMove } from '../run/narrate.ts';
 
 /** Tells what a move does. Returns an empty string if the events that follow say it all. */
 export function describeMove(move: BoardMove): string {
   switch (move.do) {
-    case 'lose':
-      return `The message to ${move.to} is lost.`;
-    case 'hold':
-      return `You hold the message to ${move.to}. Deliver it whenever you like.`;
-    case 'copy':
-      return 'The message is still in flight, and you hold a copy to deliver whenever you like.';
     case 'cut':
       return `Every message between ${move.node} and ${move.others.join(' or ')} is now lost.`;
-    case 'heal':
-      return 'Messages get through again, but the network does not resend lost messages.';
-    case 'timeout':
-      return `The timer on ${move.node} fires.`;
     case 'wait':
       return `${move.node} waits, and the requests that it resends are lost.`;
     case 'crash':
@@ -24,6 +15,6 @@ export function describeMove(move: BoardMove): string {
     case 'restart':
       return `${move.node} restarts.`;
     default:
-      return '';
+      return describeCommonMove(move);
   }
 }

@@ -23,7 +23,7 @@ export function guessWrittenStep(
   if (lastPassed) return lastPassed;
   const own = Object.keys(skeletons).map((file) => [file, files[file] ?? skeletons[file] ?? '']);
   const [firstLeft] = listMarks(Object.fromEntries(own) as Files).toSorted();
-  if (firstLeft === undefined) return steps.at(-1) ?? '';
   const marked = listMarks(skeletons);
-  return steps.findLast((step) => step < firstLeft && marked.includes(step)) ?? '';
+  const isReplaced = (step: string): boolean => firstLeft === undefined || step < firstLeft;
+  return steps.findLast((step) => marked.includes(step) && isReplaced(step)) ?? '';
 }

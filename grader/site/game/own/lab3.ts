@@ -10,7 +10,7 @@ import {
 import { isDeepEqual } from '../../../kit/values.ts';
 import { parseRequest } from '../../../labs/lab3-raft/story/wire.ts';
 import { view } from '../../../labs/lab3-raft/view.ts';
-import type { StateCard } from '../../../viewer/lab-view.ts';
+import type { PictureCard } from '../../figures/run/scene.ts';
 import { createRoles } from '../run/game-lab.ts';
 import type { Verdict } from '../run/play-game.ts';
 import type { CreateOwnLab, OwnCall, OwnLab } from './own-lab.ts';
@@ -90,13 +90,17 @@ class RaftLab implements OwnLab {
     }
   }
 
-  describe(node: NodeId): StateCard {
+  describe(node: NodeId): PictureCard {
     const card = this.#servers.describe(
       node,
       ({ command, term }) => `${shorten(command)} t${term}`,
       MAX_ENTRIES,
     );
-    return { ...card, lines: [this.#servers.describeVote(node), ...card.lines] };
+    const { role, term, lastApplied = 0 } = this.#servers.cluster[node] ?? {};
+    const { lastIndex, lastTerm } = this.#servers.readLog(node);
+    // A leader may leave a new entry for its next heartbeat.
+    const hasTimer = role === 'leader' && lastTerm === term && lastApplied < lastIndex;
+    return { ...card, hasTimer, lines: [this.#servers.describeVote(node), ...card.lines] };
   }
 
   nameMessage(message: Plain): string | undefined {

@@ -1,5 +1,6 @@
 /** Runs a student's program on nodes whose clocks stand still between moves. */
 import type { BootNode, Millis, NodeId, TraceEvent, WorldOptions } from '#harness';
+import { isShown } from '../../../../labs/harness/timeline/describe.ts';
 import type { BoardMove } from '../../../engine/host/board-task.ts';
 import type { TaskContext } from '../../../engine/host/task-context.ts';
 import { describeThrown } from '../../../engine/grading/verdict.ts';
@@ -18,7 +19,7 @@ export type Interruption = Extract<BoardMove, { do: 'interrupt' }>;
 const CLOCK_RATE = 1e-7;
 /** The virtual time that the nodes get to react. Firing a timer takes 1 µs of it. */
 const REACTION: Millis = 200;
-const MAX_EVENTS = 50_000;
+const MAX_EVENTS = 20_000;
 const MAX_TURNS = 300;
 
 export class OwnCluster {
@@ -29,6 +30,8 @@ export class OwnCluster {
   halt: Halt | undefined;
   readonly #watchdog: NodeHooks;
   readonly #onEvent: (event: TraceEvent) => void;
+  /** Rejects the probes that only the rules need. */
+  readonly #isShown: (event: TraceEvent) => boolean;
   #hooks: NodeHooks;
   #isRecording = false;
   /** Observers run on the program's stack, so its events wait here until it has finished. */
@@ -41,6 +44,7 @@ export class OwnCluster {
     const { kit, program, watchdog } = context;
     this.#watchdog = this.#hooks = watchdog;
     this.#onEvent = onEvent;
+    this.#isShown = isShown(kit.labels);
     const nodes = Object.keys(lab.roles);
     this.world = new GuardedWorld({
       seed: 'break it',
@@ -71,7 +75,7 @@ export class OwnCluster {
 
   #observe(event: TraceEvent): void {
     this.#events.push(event);
-    if (this.#isRecording) this.recorder?.observe(event);
+    if (this.#isRecording && this.#isShown(event)) this.recorder?.observe(event);
     if (event.type !== 'bug') return;
     const { stack, step } = event.error;
     this.halt ??= { node: event.node, text: describeThrown(event), stack, step };
@@ -111,23 +115,33 @@ export class OwnCluster {
     }
   }
 
-  /** Acts, and then lets the nodes run until they are idle. */
-  async run(act: () => unknown): Promise<void> {
-    if (this.halt) return;
+  /** Acts, and then lets the nodes run. Returns whether they became idle. */
+  async #settle(act: () => unknown): Promise<boolean> {
+    if (this.halt) return true;
     const { kernel } = this.world;
     const at = Math.max(kernel.now + 1, this.#startsAt * 1000);
     kernel.scheduleStoryEvent(at, () => (act(), true));
     const limits = { until: at + REACTION * 1000, events: kernel.eventCount + MAX_EVENTS };
     const end = await kernel.run(limits);
     if (this.world.graderError) throw this.world.graderError.error;
-    const node = this.#lastNode;
-    if (end === 'out-of-events')
-      this.halt ??= { node, text: `${node} keeps running without ever waiting for time to pass.` };
     for (const event of this.#events.splice(0)) this.#onEvent(event);
+    return end !== 'out-of-events';
+  }
+
+  /** Acts, and then lets the nodes run until they are idle. */
+  async run(act: () => unknown): Promise<void> {
+    if (await this.#settle(act)) return;
+    const node = this.#lastNode;
+    this.halt ??= { node, text: `${node} keeps running without ever waiting for time to pass.` };
   }
 
   /** Runs a node's clock until the node sends a message. */
-  fireTimer(node: NodeId): Promise<void> {
-    return this.run(() => this.world.beginFault({ kind: 'timeout', node }));
+  async fireTimer(node: NodeId): Promise<void> {
+    let stopClock = (): void => {};
+    const startClock = () => (stopClock = this.world.beginFault({ kind: 'timeout', node }));
+    // A correct node that polls can use up the events, but it is idle again once its clock stops.
+    if (await this.#settle(startClock)) return;
+    stopClock();
+    await this.run(() => {});
   }
 }

@@ -1,7 +1,11 @@
+import type { NodeId } from '#harness';
 import { countRounds, findLastMove, isFull, ROUND, type Game, type Move } from './game.ts';
 import type { Position } from './play-game.ts';
 
-function describeMove(move: Move): string {
+type AnyMove = { readonly do: string; readonly to?: NodeId; readonly node?: NodeId };
+
+/** Describes the moves that are the same in a level and on a student's own program. */
+export function describeCommonMove(move: AnyMove): string {
   switch (move.do) {
     case 'lose':
       return `The message to ${move.to} is lost.`;
@@ -9,12 +13,6 @@ function describeMove(move: Move): string {
       return `You hold the message to ${move.to}. Deliver it whenever you like.`;
     case 'copy':
       return 'The message is still in flight, and you hold a copy to deliver whenever you like.';
-    case 'release':
-      return `The old message reaches ${move.to}.`;
-    case 'cut': {
-      const where = move.rest.includes(',') ? `to or from ${move.group}` : 'on this link';
-      return `Every message ${where} is lost from now on.`;
-    }
     case 'heal':
       return 'Messages get through again, but the network does not resend lost messages.';
     case 'timeout':
@@ -22,6 +20,13 @@ function describeMove(move: Move): string {
     default:
       return '';
   }
+}
+
+function describeMove(move: Move): string {
+  if (move.do === 'release') return `The old message reaches ${move.to}.`;
+  if (move.do !== 'cut') return describeCommonMove(move);
+  const where = move.rest.includes(',') ? `to or from ${move.group}` : 'on this link';
+  return `Every message ${where} is lost from now on.`;
 }
 
 /** Describes the effects of the last move or round in a few sentences. */
