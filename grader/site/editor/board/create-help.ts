@@ -13,7 +13,8 @@ const SAVES =
   'the save.';
 
 const RAFT =
-  'A server that has just heard from a leader may ignore a candidate. If so, fire its timer too.';
+  'If you use leader stickiness or pre-vote, a follower may ignore a candidate until you fire ' +
+  'its timer too.';
 
 /** For each lab: a first move, and more about its board. */
 const LABS: Readonly<Record<string, readonly [opening: string, ...more: string[]]>> = {

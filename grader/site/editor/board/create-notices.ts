@@ -24,7 +24,8 @@ function createHarm(harm: Finding): HTMLElement {
 function createWarning(warning: Finding, { harm, played }: OwnBoard): HTMLElement {
   const { node, headline, text, move } = warning;
   const isNew = move === played;
-  const lead = html('b', {}, `${node} broke a rule${isNew ? '' : ` in move ${move}`}: `);
+  const when = move === 0 ? ' before your first move' : ` in move ${move}`;
+  const lead = html('b', {}, `${node} broke a rule${isNew ? '' : when}: `);
   if (!isNew) return createBox('warning', [lead, headline]);
   const prompt = harm ? [] : [['Keep playing: can you turn this into harm for a client?']];
   return createBox('warning', [lead, headline], [text, nameRule(warning)], ...prompt);
