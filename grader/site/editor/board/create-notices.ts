@@ -39,7 +39,8 @@ function createProblem(answer: BoardAnswer, host: BoardHost, build: () => void):
   const quote = place ? [[createPlace(place, host), ' ', html('code', {}, source ?? '')]] : [];
   const advice = [
     isUnbuilt ? 'Your moves will be replayed once it builds. ' : '',
-    !isUnbuilt && board?.played ? 'Edit your code, or take the move back.' : '',
+    board?.played ? 'Edit your code, or take the move back.' : '',
+    board?.played === 0 ? 'Edit your code to start the game.' : '',
     needsBundler ? button('Try the full compiler (5 MB)', build) : '',
   ];
   return [createBox('problem', [html('strong', {}, text)], ...quote, advice)];

@@ -26,7 +26,7 @@ export class ClientCalls {
     else return [];
     const { text, answer } = this.#calls.find(({ call }) => call === event.call) ?? {};
     if (text === undefined) return [];
-    return [answer === undefined ? `New call: ${text}.` : `“${text}” returns: ${answer}.`];
+    return [answer === undefined ? `New call: “${text}”.` : `“${text}” returns: ${answer}.`];
   }
 
   countPending(method: string): number {
