@@ -1,14 +1,23 @@
 import type { Grade } from '../../../engine/grade.ts';
-import { isPassingVersion } from '../../../engine/grading/pass-history.ts';
+import { isPassed } from '../../../engine/grading/part-state.ts';
+import { isPassingVersion, type PassHistory } from '../../../engine/grading/pass-history.ts';
 import { readPassHashes, UNKNOWN_CODE } from '../../../engine/saved/pass-record.ts';
 import { readStepRecord } from '../../../engine/saved/step-record.ts';
 import { describeWriteError } from '../../../engine/saved/write-errors.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
-import { readProgramBytes, savePassingVersion } from '../reset/passing-versions.ts';
+import {
+  listPassingVersions,
+  readProgramBytes,
+  savePassingVersion,
+} from '../reset/passing-versions.ts';
 import type { GradeRequest } from './grade-request.ts';
 
 /** Saves the graded code if it's a version to go back to. Returns a warning if that fails. */
 type SaveVersion = (result: Grade, codeHash: string) => Promise<string[]>;
+
+/** This is enough for a first version, since steps that came from an answer are never new. */
+const hasNoKnownFailure = ({ rows }: Grade, { stepRecord }: PassHistory): boolean =>
+  rows.length > 0 && rows.every(isPassed) && ![...stepRecord.values()].includes('broken');
 
 /**
  * Reads the student's code before it's graded, since they may start an experiment before grading
@@ -25,7 +34,10 @@ export function prepareVersion({ options, suite }: GradeRequest): SaveVersion {
       hashes: readPassHashes(lab),
       codeHash,
     };
-    if (codeHash === UNKNOWN_CODE || !isPassingVersion(result, stepsBefore, history)) return [];
+    const isWorthSaving =
+      isPassingVersion(result, stepsBefore, history) ||
+      (hasNoKnownFailure(result, history) && listPassingVersions(lab).length === 0);
+    if (codeHash === UNKNOWN_CODE || !isWorthSaving) return [];
     try {
       savePassingVersion(lab, files);
       return [];

@@ -131,7 +131,8 @@ function planRestore(
     const others = backups.length > 0 ? ` Its backups, newest first:${commands.join('')}` : '';
     const problem =
       name === PASSED
-        ? `No passing version of ${lab.id} has been saved here yet, so undo your edit by hand.`
+        ? `No passing version of ${lab.id} has been saved here yet. Undo your edit by hand, and ` +
+          `then save one with: npm run grade ${lab.id}`
         : `${lab.id} has no backup named ${name}.`;
     const passed = `\nFor your last passing code: npm run reset ${lab.id} -- --restore ${PASSED}`;
     throw new UsageError(problem + others + (versions.length > 0 ? passed : ''));
