@@ -4,6 +4,8 @@ const COMMON = [
   'Try to make your own code do harm. Nothing here is graded.',
   'No message arrives until you deliver it. Next (→) delivers all that are in flight, and Back ' +
     '(←) takes a move back. The scissors cut a link.',
+  'Each message has buttons of its own. Hold delays it until you deliver it, and Copy lets it go ' +
+    'on but keeps a duplicate for later.',
   'Clocks stand still. Timer runs one node’s clock until that node sends something. Only timers ' +
     'of up to 20 ms fire by themselves.',
 ];

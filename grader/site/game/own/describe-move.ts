@@ -6,6 +6,8 @@ export function describeMove(move: BoardMove): string {
   switch (move.do) {
     case 'cut':
       return `Every message between ${move.node} and ${move.others.join(' or ')} is now lost.`;
+    case 'heal':
+      return `New messages between ${move.node} and ${move.others.join(' or ')} get through again.`;
     case 'wait':
       return `${move.node} waits, and the requests that it resends are lost.`;
     case 'crash':

@@ -37,7 +37,8 @@ class RaftLab implements OwnLab {
   readonly #claims = new Map<NodeId, string>();
   readonly #elections = new Set<string>();
   #writes = 0;
-  #hasCrashed = false;
+  /** A server that stays down is merely silent, which any step has to tolerate. */
+  #hasRestarted = false;
   #hasSnapshot = false;
 
   constructor(step: string) {
@@ -47,7 +48,7 @@ class RaftLab implements OwnLab {
   follow(event: TraceEvent): string[] {
     const wasLeader = 'node' in event && this.#servers.cluster[event.node]?.role === 'leader';
     const told = this.#servers.follow(event);
-    if (event.type === 'crash') this.#hasCrashed = true;
+    if (event.type === 'start' && event.life > 1) this.#hasRestarted = true;
     if (event.type === 'send') this.#followSend(event, wasLeader);
     if (event.type === 'invoke' && event.method === 'propose') this.#writes++;
     if (event.type === 'invoke' && event.method === 'snapshot') {
@@ -133,7 +134,7 @@ class RaftLab implements OwnLab {
 
   findNeededStep(rule: string): string {
     if (rule === 'wire-format') return '';
-    if (!this.#hasCrashed) return this.#elections.size > 1 ? 'A3' : '';
+    if (!this.#hasRestarted) return this.#elections.size > 1 ? 'A3' : '';
     return this.#hasSnapshot ? 'D3' : this.#writes > 0 ? 'C1' : 'A4';
   }
 }

@@ -13,8 +13,6 @@ export function describeCommonMove(move: AnyMove): string {
       return `You hold the message to ${move.to}. Deliver it whenever you like.`;
     case 'copy':
       return 'The message is still in flight, and you hold a copy to deliver whenever you like.';
-    case 'heal':
-      return 'Messages get through again, but the network does not resend lost messages.';
     case 'timeout':
       return `The timer on ${move.node} fires.`;
     default:
@@ -24,6 +22,8 @@ export function describeCommonMove(move: AnyMove): string {
 
 function describeMove(move: Move): string {
   if (move.do === 'release') return `The old message reaches ${move.to}.`;
+  if (move.do === 'heal')
+    return 'Messages get through again, but the network does not resend lost messages.';
   if (move.do !== 'cut') return describeCommonMove(move);
   const where = move.rest.includes(',') ? `to or from ${move.group}` : 'on this link';
   return `Every message ${where} is lost from now on.`;

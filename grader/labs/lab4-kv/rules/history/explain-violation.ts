@@ -145,11 +145,13 @@ function findStaleAnswer(call: StoreCall, history: History): Explanation | undef
   const rivals = history.filter((one) => one !== call && one.answer === answer && hasReplaced(one));
   const before = rivals.find((one) => isCompletedBefore(one, call));
   const value = formatValue(answer);
+  const found = answer === null ? 'the key unset' : `the stale value ${value}`;
+  const changed = answer === null ? 'set' : 'replaced';
   if (before)
     return {
       rule: hasReplaced(call) ? 'no-lost-update' : 'fresh-answers',
       text:
-        `${client} found the stale value ${value}. ${describeCall(before)} had replaced it and ` +
+        `${client} found ${found}. ${describeCall(before)} had ${changed} it and ` +
         `returned at ${formatMs(before.endedAt ?? 0)}, before this call began.`,
       calls: [before, call],
     };

@@ -85,6 +85,7 @@ describe('fresh-answers', () => {
   test('a write that has vanished is reported', () => {
     const run = new History().tell(['c1', put(''), null], ['c2', get(), null]);
     expect(run.brokenRules).toEqual(['fresh-answers']);
+    expect(run.explanation).toMatch(/c2 found the key unset\. .* had set it/);
   });
 
   test('a read that overlaps a write may return the old value or the new one', () => {
