@@ -31,20 +31,12 @@ const OPEN_TESTS = {
   server: { deps: { inline: [/\/node_modules\/partial-failure\//] } },
 };
 
-/** Many tests run the simulator in their own process, so tune V8 as host-process.ts does. */
-const TIER_V8_FLAGS = [
-  '--min-semi-space-size=32',
-  '--max-semi-space-size=32',
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
-];
-
 const defineTier = (name: string, settings: TestUserConfig): { test: TestUserConfig } => ({
   test: {
     name,
     include: [`grader/tests/${name}/**/*.test.ts`],
     // Loading the course takes longer than most test files, so they share a process.
     isolate: false,
-    execArgv: TIER_V8_FLAGS,
     testTimeout: TEST_TIMEOUT,
     hookTimeout: TEST_TIMEOUT,
     setupFiles: 'grader/tests/support/reject-short-timeouts.ts',
