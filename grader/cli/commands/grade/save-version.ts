@@ -16,8 +16,11 @@ import type { GradeRequest } from './grade-request.ts';
 type SaveVersion = (result: Grade, codeHash: string) => Promise<string[]>;
 
 /** This is enough for a first version, since steps that came from an answer are never new. */
-const hasNoKnownFailure = ({ rows }: Grade, { stepRecord }: PassHistory): boolean =>
-  rows.length > 0 && rows.every(isPassed) && ![...stepRecord.values()].includes('broken');
+const hasNoKnownFailure = ({ rows, stopped }: Grade, { stepRecord }: PassHistory): boolean =>
+  !stopped &&
+  rows.length > 0 &&
+  rows.every(isPassed) &&
+  ![...stepRecord.values()].includes('broken');
 
 /**
  * Reads the student's code before it's graded, since they may start an experiment before grading

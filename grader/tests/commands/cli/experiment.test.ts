@@ -74,7 +74,7 @@ test('an incomplete version is ignored, and only the newest 20 are kept', async 
 
 test('after an answer, whose steps are all old, any pass saves a first version', async () => {
   await run('reset lab1b2 --answer --yes');
-  fs.rmSync(course.path('.grades/versions'), { recursive: true });
+  fs.rmSync(course.path('.grades/versions'), { recursive: true, force: true });
   await run('grade 1a-first-call');
   expect(await run(GO_BACK)).toContain('already match version passed-1');
 });

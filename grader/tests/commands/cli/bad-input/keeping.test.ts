@@ -59,7 +59,8 @@ test('a full disk leaves the previous report intact, and no partial file', async
   `);
   expect(code).toBe(0);
   expect(kept('lab1.json')).toBe(before);
-  expect(files()).toEqual(['lab1.json', 'scenarios.txt', 'stamps.txt']);
+  expect(files()).toEqual(['lab1.json', 'scenarios.txt', 'stamps.txt', 'versions']);
+  expect(files('versions/lab1')).toEqual(['passed-1']);
 });
 
 test('a damaged saved failure is reported once and renamed', async () => {
