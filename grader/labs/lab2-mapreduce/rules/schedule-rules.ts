@@ -43,6 +43,8 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
       rules.checkJournal(attempt);
     },
     onIdle: (worker) => {
+      // These rules apply only without faults, so don't set timers for them after one.
+      if (facts.firstFaultAt !== undefined) return;
       rules.expectWork(worker);
       rules.expectReducers();
     },
@@ -119,9 +121,8 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
   /** Once the last map task has ended, expects each idle worker to start a waiting reduce task. */
   expectReducers(): void {
     const { job, mapAttempts, workers, world } = this.facts;
-    const isMapped = (input: string): boolean =>
-      mapAttempts.some((one) => one.input === input && one.end);
-    if (!job?.inputs.every(isMapped)) return;
+    const mapped = new Set(mapAttempts.filter(({ end }) => end).map(({ input }) => input));
+    if (!job?.inputs.every((input) => mapped.has(input))) return;
     const limit = MAX_IDLE + TIME_TO_BEGIN + TIME_TO_FETCH * job.inputs.length;
     for (const id of workers)
       this.#expectTask('shares-reduce-tasks', world.node(id), limit, () => {

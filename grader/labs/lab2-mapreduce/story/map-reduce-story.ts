@@ -53,6 +53,8 @@ export class MapReduceStory extends Story {
   readonly setbacks = new Set<Setback>();
   /** Every map attempt so far. A correct program may run a task twice, even without faults. */
   readonly mapRuns: MapRun[] = [];
+  /** Cached, because a scenario that waits for map tasks reads it after every event. */
+  #mappedInputs: ReadonlySet<string> | undefined;
 
   constructor(world: World, witnesses: Readonly<Record<string, string>>, program: NodeProgram) {
     super(world, witnesses);
@@ -76,6 +78,7 @@ export class MapReduceStory extends Story {
       const { input } = data as { readonly input: string };
       const run = this.mapRuns.findLast((one) => one.node === node && one.input === input);
       if (run) run.isEnded = true;
+      this.#mappedInputs = undefined;
     });
   }
 
@@ -128,7 +131,10 @@ export class MapReduceStory extends Story {
 
   /** The input files whose map task has finished at least once. */
   get mappedInputs(): ReadonlySet<string> {
-    return new Set(this.mapRuns.filter(({ isEnded }) => isEnded).map(({ input }) => input));
+    this.#mappedInputs ??= new Set(
+      this.mapRuns.filter(({ isEnded }) => isEnded).map(({ input }) => input),
+    );
+    return this.#mappedInputs;
   }
 
   /** The text of `out-0`, `out-1`, and so on. Each has sorted `key value` lines: `'x 2\ny 1\n'`. */
