@@ -141,7 +141,7 @@ export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
     title: 'a passing grade of Lab 7, against one of Lab 3',
     grade: gradeSolution('lab7'),
     against: LAB3,
-    // A tenth above the measured ratio. It only guards against regressions.
+    // This limit only guards against regressions.
     limit: 1.15,
   },
 };
