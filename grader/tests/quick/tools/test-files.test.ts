@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { LABS } from '../../../labs/index.ts';
-import { isInBetween, listReleases } from '../../support/releases/recording.ts';
+import { listReleases } from '../../support/releases/recording.ts';
 
 const labs = LABS.map(({ id }) => id);
 
@@ -12,8 +12,7 @@ test.each([
   ['programs/labs/digests', labs],
   ['programs/labs/mutants', labs],
   ['programs/labs/starting-points', labs],
-  ['commands/releases/by-release', listReleases().filter((release) => !isInBetween(release))],
-  ['releases', listReleases().filter(isInBetween)],
+  ['releases/by-release', listReleases()],
 ])('%s has a test file for each of %j', (folder, ids) => {
   for (const id of ids) {
     const file = path.join(ROOT, 'grader/tests', folder, `${id}.test.ts`);

@@ -21,6 +21,7 @@ const MACHINERY = [
   /Intervention \(\) (act|takes|handle|intercepts)$/,
   /Puppet \(0\)$/,
   / kit rules \w+$/,
+  /MapReduceStory \(\) setbacks$/,
 ];
 
 /**

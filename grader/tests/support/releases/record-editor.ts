@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { launchChromium, type Page } from '../../../tools/browser/chromium.ts';
+import { BOARD_MOVES } from './recording.ts';
 
 async function replaceCode(tab: Page, text: string): Promise<void> {
   await tab.click('.cm-content');
@@ -10,8 +11,18 @@ async function replaceCode(tab: Page, text: string): Promise<void> {
   await tab.keyboard.insertText(text);
 }
 
+async function playOnBoard(tab: Page): Promise<void> {
+  await tab.click('text=Break it');
+  const board = tab.frameLocator('#board iframe');
+  for (const button of [...BOARD_MOVES.map((key) => `[data-key="${key}"]`), 'text=Back']) {
+    await board.locator('.game[aria-busy=false]').waitFor();
+    await board.locator(button).first().click();
+  }
+  await board.locator(`.story:has-text("Move ${BOARD_MOVES.length - 1}.")`).waitFor();
+}
+
 /**
- * Simulates a student who passes step A1, creates two files, and then deletes one of them.
+ * Simulates a student who creates two files, deletes one, passes step A1, and plays on the board.
  * @param root a clone with Lab 1 solved and the site built in `site/`
  * @returns all of `localStorage`, as JSON
  */
@@ -31,6 +42,7 @@ export async function recordEditor(root: string): Promise<string> {
   await tab.click('#delete');
   await tab.click('#grade-step');
   await tab.waitForSelector('#step-A1.complete');
+  await playOnBoard(tab);
   const stored = await tab.evaluate<string>('JSON.stringify({ ...localStorage }, undefined, 2)');
   await browser.close();
   return stored;

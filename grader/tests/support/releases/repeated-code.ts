@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { build, type Plugin } from 'esbuild';
-import { isInBetween, listReleases, readArchive } from './recording.ts';
+import { listReleases, readArchive } from './recording.ts';
 
 type Archive = Readonly<Record<string, Uint8Array>>;
 
@@ -49,12 +49,10 @@ function bundleRelease(release: string): Promise<Archive> {
 
 /**
  * Returns a function that says whether a later release has the same files at `paths`, after
- * bundling. Only releases that are tested whenever `release` is count.
+ * bundling.
  */
 export async function compareWithLater(release: string): Promise<(paths: RegExp) => boolean> {
-  const releases = listReleases()
-    .slice(listReleases().indexOf(release))
-    .filter((version) => isInBetween(release) || !isInBetween(version));
+  const releases = listReleases().slice(listReleases().indexOf(release));
   const [own = {}, ...later] = await Promise.all(releases.map(bundleRelease));
   return (paths) => {
     const pick = (archive: Archive): Archive =>

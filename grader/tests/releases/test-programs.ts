@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { isTested, isTestedRelease, TESTED_LABS } from '../../support/tested-labs.ts';
-import { listFields } from '../../support/releases/public-words.ts';
-import { LIKE_NODE, OWN_RULES, readCommands, readList } from '../../support/releases/recording.ts';
-import { compareWithLater } from '../../support/releases/repeated-code.ts';
-import { UpdatedClone } from '../../support/releases/updated-clone.ts';
+import { isTested, isTestedRelease, TESTED_LABS } from '../support/tested-labs.ts';
+import { listFields } from '../support/releases/public-words.ts';
+import { LIKE_NODE, OWN_RULES, readCommands, readList } from '../support/releases/recording.ts';
+import { compareWithLater } from '../support/releases/repeated-code.ts';
+import { UpdatedClone } from '../support/releases/updated-clone.ts';
 
 /** A pattern for the source files of a lab and of the labs it depends on. */
 const matchProgram = (lab: string): string =>

@@ -1,3 +1,0 @@
-import { testProgramsAndUpdates } from '../commands/releases/test-release.ts';
-
-testProgramsAndUpdates('1.5.0');
