@@ -24,11 +24,15 @@ export async function benchSite(): Promise<SiteBench> {
 /** The baseline for the game's size: the smallest of the Raft election, log and safety notes. */
 const RAFT_NOTE = '13-raft-safety.html';
 
-/**
- * Returns two gzipped download sizes: the whole game, and a Raft note including the recorded runs
- * that its figures show by default.
- */
-export async function measureGameSize(): Promise<{ readonly game: number; readonly note: number }> {
+/** Gzipped download sizes, including the recorded runs that a page's figures show by default. */
+export type PageSizes = {
+  readonly game: number;
+  readonly note: number;
+  /** The largest page other than the game. */
+  readonly largest: { readonly page: string; readonly bytes: number };
+};
+
+export async function measurePageSizes(): Promise<PageSizes> {
   const site = new Map([
     ...(await buildSite({ isServed: false })),
     ...(await createFigureFiles({ own: false })),
@@ -44,5 +48,9 @@ export async function measureGameSize(): Promise<{ readonly game: number; readon
     const files = [...new Set([page, ...named, ...runs])].flatMap((file) => site.get(file) ?? []);
     return files.reduce((sum, content) => sum + gzipSync(content).length, 0);
   };
-  return { game: weigh(GAME_PAGE), note: weigh(RAFT_NOTE) };
+  const largest = [...site.keys()]
+    .filter((page) => page.endsWith('.html') && page !== GAME_PAGE)
+    .map((page) => ({ page, bytes: weigh(page) }))
+    .reduce((a, b) => (b.bytes > a.bytes ? b : a));
+  return { game: weigh(GAME_PAGE), note: weigh(RAFT_NOTE), largest };
 }

@@ -3,3 +3,6 @@
  * not reach it. No test sets a shorter one.
  */
 export const TEST_TIMEOUT = 900_000;
+
+/** How long a browser test waits for one element, in ms, so that a broken page fails promptly. */
+export const BROWSER_TIMEOUT = 100_000;

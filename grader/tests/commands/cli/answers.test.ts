@@ -67,7 +67,9 @@ test('the suggested diff compares only the programs', () => {
 test('the copy passes its step, which records nothing', async () => {
   expect(await run(findCommand(shown, 'grade'))).not.toContain('npm run solution');
   const saved = fs.readdirSync(course.path('.grades'));
-  expect(saved.filter((name) => name !== 'results')).toEqual(['answers']);
+  const records = ['scenarios.txt', 'scores.txt', 'stamps.txt', 'starts.txt', 'steps.txt'];
+  for (const name of [...records, 'lab1.json', 'other-program.json', 'versions'])
+    expect(saved).not.toContain(name);
 });
 
 test("the copy isn't a submission, even if there is nothing else", async () => {

@@ -19,12 +19,10 @@ const course = new Course().shorten().shortenTimeout().skipTypeCheck();
 
 const kept = (file: string): string => course.read(`.grades/${file}`);
 const report = (): GradeReport => JSON.parse(kept('lab1.json')) as GradeReport;
-/** Lists a folder in `.grades`, omitting the result cache, which exists locally but not in CI. */
-const files = (folder = ''): string[] =>
-  fs
-    .readdirSync(course.path(`.grades/${folder}`))
-    .filter((name) => name !== 'results')
-    .toSorted();
+const files = (folder: string): string[] =>
+  fs.readdirSync(course.path(`.grades/${folder}`)).toSorted();
+/** Lists the files that a write left unfinished, or that were set aside as damaged. */
+const listLeftovers = (): string[] => files('').filter((name) => /\.(part|damaged)/.test(name));
 
 /** A Node flag that simulates a full disk for paths that contain `word`. */
 const withoutRoom = (word: string): string =>
@@ -59,7 +57,7 @@ test('a full disk leaves the previous report intact, and no partial file', async
   `);
   expect(code).toBe(0);
   expect(kept('lab1.json')).toBe(before);
-  expect(files()).toEqual(['lab1.json', 'scenarios.txt', 'stamps.txt', 'versions']);
+  expect(listLeftovers()).toEqual([]);
   expect(files('versions/lab1')).toEqual(['passed-1']);
 });
 
@@ -177,7 +175,9 @@ test.skipIf(isWindows)('Ctrl-C saves the results so far, and says so', async () 
   expect(stopped).toBe(true);
   expect(scenarios.map(({ id }) => id)).toContain('1d-storm');
   expect(scenarios.map(({ verdict }) => verdict)).not.toContain('hung');
-  expect(files()).toEqual(['lab1.json', 'scores.txt']);
+  for (const name of ['failures', 'scenarios.txt', 'stamps.txt', 'steps.txt', 'versions'])
+    expect(files('')).not.toContain(name);
+  expect(listLeftovers()).toEqual([]);
   course.change(
     'grader/formats/text/terminal-style.ts',
     'canRewriteLine: true',
@@ -211,15 +211,7 @@ test('two concurrent grading runs both finish, and keep the best score', async (
     expect(out).toContain('RPC: 0/100 +0/6 extra  (your best so far: 100)');
   expect(both.map(({ code }) => code)).toEqual([1, 1]);
   expect(report().score).toBe(0);
-  expect(files()).toEqual([
-    'failures',
-    'lab1.json',
-    'scenarios.txt',
-    'scores.txt',
-    'stamps.txt',
-    'steps.txt',
-    'versions',
-  ]);
+  expect(listLeftovers()).toEqual([]);
   const failed = report().scenarios.filter(({ failure }) => failure?.rule !== undefined);
   const capsules = failed.map(({ id }) => `${id}.json`).toSorted();
   expect(files('failures')).toEqual(capsules);

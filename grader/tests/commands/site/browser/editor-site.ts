@@ -10,7 +10,7 @@ import { installEditorPackages } from '../../../../site/editor/build/editor-file
 import { createFigureFiles } from '../../../../site/figure-files.ts';
 import type { Browser, Page, PageOptions } from '../../../../tools/browser/chromium.ts';
 import { writeFiles } from '../../../support/temp-folder.ts';
-import { TEST_TIMEOUT } from '../../../../tools/vitest/test-timeout.ts';
+import { BROWSER_TIMEOUT } from '../../../../tools/vitest/test-timeout.ts';
 
 export type Tab = Page & { readonly errors: string[]; readonly requests: string[] };
 
@@ -32,7 +32,7 @@ export async function openProfile(browser: Browser | string, options: PageOption
   onTestFinished(() => profile.close());
   const openTab = async (file: string): Promise<Tab> => {
     const tab = Object.assign(await profile.newPage(), { errors: [], requests: [] }) as Tab;
-    tab.setDefaultTimeout(TEST_TIMEOUT);
+    tab.setDefaultTimeout(BROWSER_TIMEOUT);
     tab.on('pageerror', (error) => tab.errors.push(error.message));
     tab.on('console', (line) => line.type() === 'error' && tab.errors.push(line.text()));
     tab.on('request', (request) => tab.requests.push(request.url()));

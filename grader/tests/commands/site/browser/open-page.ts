@@ -7,7 +7,7 @@ import {
   type PageOptions,
 } from '../../../../tools/browser/chromium.ts';
 import { reportMissingTool } from '../../../support/missing-tool.ts';
-import { TEST_TIMEOUT } from '../../../../tools/vitest/test-timeout.ts';
+import { BROWSER_TIMEOUT } from '../../../../tools/vitest/test-timeout.ts';
 
 /**
  * Launches a browser for a test file. If no browser is available, skips the file's tests and
@@ -31,7 +31,7 @@ export async function openPage(
   if (typeof browser === 'string') throw new Error(browser);
   const { ready, fragment = '', ...rest } = options;
   const page = await browser.newPage(rest);
-  page.setDefaultTimeout(TEST_TIMEOUT);
+  page.setDefaultTimeout(BROWSER_TIMEOUT);
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(error.message));
   page.on('console', (message) => {

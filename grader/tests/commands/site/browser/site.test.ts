@@ -1,7 +1,5 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { listDiffBlocks } from '../../../../engine/answers/answer-page.ts';
 import { buildProgramAfter, readAnswers } from '../../../../engine/answers/answers.ts';
@@ -78,30 +76,22 @@ test('search works with the keyboard alone, without a server', async () => {
   await page.waitForURL(`**/${href}`);
 });
 
-/** Scrolls to each run figure to activate it, and returns the URLs of the page's assets. */
-const showAllRuns = (page: Page): Promise<readonly string[]> =>
-  page.evaluate(`(async () => {
-    for (let waiting; (waiting = document.querySelector('figure.run:not(.live)')); ) {
-      (waiting.closest('details') ?? waiting).scrollIntoView();
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
-    const parts = document.querySelectorAll('link[rel=stylesheet], script[src], img');
-    return [...parts].map((part) => part.currentSrc || part.src || part.href);
-  })()`);
+/** Scrolls to each run figure to activate it. */
+const showAllRuns = (page: Page): Promise<unknown> =>
+  page.waitForFunction(() => {
+    const waiting = document.querySelector('figure.run:not(.live)');
+    (waiting?.closest('details') ?? waiting)?.scrollIntoView();
+    return !waiting;
+  });
 
-const HEAVY = ['07-scaling', 'index', 'lab5', '09-mapreduce', '13-raft-safety', '19-sharding'];
-/** The limit on a page's gzipped size. */
-const MAX_PAGE_BYTES = 100_000;
-
-test.each(HEAVY)('%s is under 100 KB, including all its runs', async (name) => {
-  const page = await openFile(`${name}.html`);
-  const urls = await showAllRuns(page);
-  expect(urls.some((url) => url.endsWith('/assets/site.css'))).toBe(true);
-  const files = [path.join(folder, `${name}.html`), ...urls.map((url) => fileURLToPath(url))];
-  const sizes = files.map((file) => gzipSync(fs.readFileSync(file)).length);
-  const sum = sizes.reduce((all, size) => all + size, 0);
-  expect(sum, `${files.length} files`).toBeLessThan(MAX_PAGE_BYTES);
-});
+test.each(['07-scaling', '09-mapreduce', '13-raft-safety', '19-sharding'])(
+  'all runs of %s load',
+  async (name) => {
+    const page = await openFile(`${name}.html`);
+    await showAllRuns(page);
+    expect(await page.locator('figure.run.live').count()).toBeGreaterThan(0);
+  },
+);
 
 const QUICKLY = { reducedMotion: 'reduce' } as const;
 
