@@ -32,8 +32,9 @@ export function judgeOdds(
   const rows = listRows(pieces.filter((piece) => !needsMoreRuns(piece)));
   const chance = sumChances(rows);
   const isFair = chance <= MAX_MISS_CHANCE;
+  const runCount = pieces.reduce((sum, { sample }) => sum + sample.runs, 0);
   if (isFair && pieces.some(needsMoreRuns))
-    return { verdict: 'unfinished', lines: [`… ${name}: not finished`] };
+    return { verdict: 'unfinished', lines: [`… ${name}: not finished (runs so far: ${runCount})`] };
   const worst = isFair
     ? rows
         .filter(({ hits, runs }) => hits < runs)
