@@ -9,7 +9,7 @@ const Role = z.enum([
   'extreme', // Is at the assignment's limit for latency or message count.
   'choice', // Uses a design that the assignment allows, but that a suite may be older than.
 ]);
-type Role = z.infer<typeof Role>;
+export type Role = z.infer<typeof Role>;
 
 /**
  * Returns the roles by program name. Most programs have none.

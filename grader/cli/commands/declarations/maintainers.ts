@@ -25,7 +25,7 @@ export const MAINTAINER_COMMANDS = {
       ['-- --update', 'regenerate files, for all labs or a named one'],
       ['programs', 'solutions, mutants, starting points and cheats'],
       ['commands', 'whole commands, browsers and databases'],
-      ['all', 'every test, even those that CI leaves out'],
+      ['all', 'every test, including the slow ones'],
       ['windows', 'the student workflow and quick tests, under Wine'],
       ['shrink', 'files whose path contains this word'],
     ],

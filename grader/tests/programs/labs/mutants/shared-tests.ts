@@ -100,17 +100,21 @@ export async function testMutants(labId: string): Promise<void> {
     expect(all.map(({ name }) => `${labId} ${name}`)).toEqual(expect.arrayContaining(causes));
   });
 
-  test.each(all)('$name is killed by its declared killers, which name its rule', async (mutant) => {
-    const killed = await runMutant(pool, lab, mutant, mutant.declaration.killers, '');
-    expect(killed.inconclusive).toEqual([]);
-    expect(killed.killers.map(({ id }) => id)).toEqual(
-      expect.arrayContaining([...mutant.declaration.killers]),
-    );
-    expect(compareWithDeclaration(killed).matchesRule, JSON.stringify(killed.killers)).toBe(true);
-    const texts = killed.killers.flatMap((killer) => killer.texts);
-    expect(texts.filter((text) => UNFINISHED_TEXT.test(text))).toEqual([]);
-    expect(texts[0]).toMatch(CAUSES[`${lab.id} ${mutant.name}`] ?? /^/);
-  });
+  test.each(all)(
+    '$name is killed by its declared killers, which name its rule',
+    { tags: 'gate' },
+    async (mutant) => {
+      const killed = await runMutant(pool, lab, mutant, mutant.declaration.killers, '');
+      expect(killed.inconclusive).toEqual([]);
+      expect(killed.killers.map(({ id }) => id)).toEqual(
+        expect.arrayContaining([...mutant.declaration.killers]),
+      );
+      expect(compareWithDeclaration(killed).matchesRule, JSON.stringify(killed.killers)).toBe(true);
+      const texts = killed.killers.flatMap((killer) => killer.texts);
+      expect(texts.filter((text) => UNFINISHED_TEXT.test(text))).toEqual([]);
+      expect(texts[0]).toMatch(CAUSES[`${lab.id} ${mutant.name}`] ?? /^/);
+    },
+  );
 
   test('a sample of the mutants gains nothing by waiting', async () => {
     const grader = new WaitingGrader(pool, lab, '');
