@@ -35,10 +35,11 @@ test.each([
   expect((await bundle({ ...SUITE, ...changes }))[file]).not.toEqual((await bundle(SUITE))[file]);
 });
 
-test("a release that CI leaves out doesn't stand in for the oldest", async () => {
+test('any later release with the same files stands in for an earlier one', async () => {
   // 1.0.0 is the same as the oldest in having no game. The newest differs.
   const isRepeated = await compareWithLater('pre-1.0');
-  expect(isRepeated(/^released\/game\.json$/)).toBe(false);
+  expect(isRepeated(/^released\/game\.json$/)).toBe(true);
+  expect(isRepeated(/^labs\//)).toBe(false);
 });
 
 test('the newest release is never skipped', async () => {
