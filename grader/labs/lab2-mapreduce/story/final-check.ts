@@ -1,7 +1,5 @@
 /** Waits for the job at the end of a scenario. The `finishes` rule enforces the deadline. */
 import type { Millis } from '#harness';
-import { stopsForLaterStep } from '../../../kit/later-step.ts';
-import type { Scenario } from '../../../kit/scenario.ts';
 import { COORDINATOR, type MapReduceStory } from './map-reduce-story.ts';
 
 /** Longer than any job's deadline, so `finishes` reports a stuck job before the wait times out. */
@@ -15,15 +13,12 @@ export async function finishWithoutRescue(story: MapReduceStory): Promise<void> 
   await story.until(() => story.isDoneSinceRestart, MAX_WAIT);
 }
 
-export async function runFinalCheck(story: MapReduceStory, scenario: Scenario): Promise<void> {
+export async function runFinalCheck(story: MapReduceStory): Promise<void> {
   story.nemesis.stop();
   const isUp = (id: string): boolean => Boolean(story.world.nodes.get(id)?.life);
   // The scenario started no job, or permanently crashed the nodes that the job needs.
   if (!isUp(COORDINATOR) || !story.workers.some(isUp))
     return story.markUnfinished('it needs a running coordinator and worker');
-  const setbacks = story.isDoneSinceRestart ? [] : [...story.setbacks];
-  const latestFirst = setbacks.toSorted((a, b) => (a.step < b.step ? 1 : -1));
-  if (latestFirst.some((setback) => stopsForLaterStep(story, scenario, setback))) return;
   if (!(await story.until(() => story.isDoneSinceRestart, MAX_WAIT)))
     story.markUnfinished("the job didn't end");
   await story.sleep(AFTERMATH);

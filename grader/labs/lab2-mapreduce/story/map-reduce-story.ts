@@ -1,7 +1,6 @@
 import type { EventOf, Millis, NodeId, Plain, World } from '#harness';
 import type { Application } from '../../../../labs/lab2-mapreduce/node.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
-import type { Setback } from '../../../kit/later-step.ts';
 import type { Scenario } from '../../../kit/scenario.ts';
 import { Story } from '../../../kit/story.ts';
 import { createMapReduceBoot, type NodeOptions } from './boot.ts';
@@ -27,13 +26,6 @@ export type JobSetup = {
   readonly workers?: number;
 };
 
-const SETBACKS = {
-  message: { what: 'a lost message', step: 'B3' },
-  worker: { what: "a worker's crash", step: 'C1' },
-  output: { what: 'lost map output', step: 'C2' },
-  coordinator: { what: "the coordinator's crash", step: 'E1' },
-} as const;
-
 /** A map task that a worker has begun. */
 export type MapRun = { readonly node: NodeId; readonly input: string; isEnded: boolean };
 
@@ -49,8 +41,6 @@ export class MapReduceStory extends Story {
   isDoneSinceRestart = false;
   /** @internal The scenario that is running. */
   scenario: Scenario | undefined;
-  /** @internal The faults so far that the first steps don't have to survive. */
-  readonly setbacks = new Set<Setback>();
   /** Every map attempt so far. A correct program may run a task twice, even without faults. */
   readonly mapRuns: MapRun[] = [];
   /** Cached, because a scenario that waits for map tasks reads it after every event. */
@@ -62,13 +52,7 @@ export class MapReduceStory extends Story {
     this.on('start', ({ node }) => {
       if (node === COORDINATOR) void this.#awaitJob();
     });
-    this.on('crash', ({ node }) => {
-      this.isDoneSinceRestart &&= node !== COORDINATOR;
-      const hasOutput = this.mapRuns.some((run) => run.node === node && run.isEnded);
-      if (node === COORDINATOR) this.setbacks.add(SETBACKS.coordinator);
-      else this.setbacks.add(hasOutput ? SETBACKS.output : SETBACKS.worker);
-    });
-    this.on('drop', () => void this.setbacks.add(SETBACKS.message));
+    this.on('crash', ({ node }) => void (this.isDoneSinceRestart &&= node !== COORDINATOR));
     this.onOutputChange(({ name, text }) => this.#outputs.set(name, text));
     this.onProbe('map', ({ node, data }) => {
       const { input } = data as { readonly input: string };

@@ -1,14 +1,12 @@
 import type { NodeId } from '#harness';
 import type { Operation } from '../../../../labs/lab4-kv/types.ts';
 import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
-import { stopsForLaterStep } from '../../../kit/later-step.ts';
 import type { Scenario } from '../../../kit/scenario.ts';
 import { askUntilAnswered, checkStore, endFaults, putUntilAnswered } from './check-store.ts';
 import type { KvStory } from './kv-story.ts';
 import { deliverLateRequests, varyLeader, varyRecovery } from './setup.ts';
 
 const NEW_KEY = 'final';
-const LEADER_CHANGE = { what: 'a change of leader during a request', step: 'A3' };
 const readNewKey = (): Operation => ({ op: 'get', key: NEW_KEY });
 
 const sortLeaderFirst = (story: KvStory, servers: readonly NodeId[]): readonly NodeId[] =>
@@ -30,10 +28,6 @@ export async function runFinalCheck(story: KvStory, scenario: Scenario): Promise
   if (story.serverIds.length === 0) return;
   const [step] = scenario.steps; // Any further steps in this list only add rules.
   const listServers = (): readonly NodeId[] => sortLeaderFirst(story, story.serversUp());
-  const mayLoseRequest = story.world.faultsInForce.some(
-    ({ kind }) => story.hasOpenRequests || kind === 'pause',
-  );
-  if (mayLoseRequest && stopsForLaterStep(story, scenario, LEADER_CHANGE)) return;
   if (endsWithBareMajority(story, scenario)) await checkBareMajority(story);
   await endFaults(story);
   const registrations = [...story.pendingRegistrations.keys()];

@@ -15,7 +15,6 @@ import {
 import type { Key } from '#lab4';
 import { shardOf, type GroupId, type Shard } from '../../../../labs/lab5-sharding/types.ts';
 import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
-import { hasRestarted, stopsForLaterStep } from '../../../kit/later-step.ts';
 import { lastStepOf, type Scenario } from '../../../kit/scenario.ts';
 import { ALL_SHARDS } from './map-tracker.ts';
 import { deliverLateSteps, varyLastMove } from './setup.ts';
@@ -26,8 +25,6 @@ import { replaceKeys } from './transactions.ts';
 const MAX_WAIT: Millis = 60_000;
 /** A fallback limit. `clerk-recovers` ends the run after fewer failed calls. */
 const MAX_CALLS = 6;
-
-const LOST_CONTROLLER = { what: "a controller's crash during a migration", step: 'C2' };
 
 const createKey = (shard: Shard): Key => `${'abcdefgh'.charAt(shard)}-final`;
 
@@ -49,9 +46,6 @@ class FinalCheck {
   async run(): Promise<void> {
     const story = this.#story;
     const hasStore = this.#step >= 'B1' && story.serverIds.length > 0;
-    const hasCrashed = story.controllerIds.some((id) => !story.isUp(id) || hasRestarted(story, id));
-    const isInterrupted = hasStore && hasCrashed && !story.map.hasArrived();
-    if (isInterrupted && stopsForLaterStep(story, this.#scenario, LOST_CONTROLLER)) return;
     if (hasStore && this.#listClients().length === 0)
       story.startClients(['reader'], story.hasTransactions ? 1 : 0);
     // Part D requires a clerk to release an abandoned lock only while no server is isolated.

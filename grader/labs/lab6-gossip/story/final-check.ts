@@ -5,7 +5,6 @@
 import type { NodeId } from '#harness';
 import type { Change, Query } from '../../../../labs/lab6-gossip/types.ts';
 import { endsWithBareMajority, keepBareMajority } from '../../../kit/bare-majority.ts';
-import { hasRestarted, stopsForLaterStep } from '../../../kit/later-step.ts';
 import type { Scenario } from '../../../kit/scenario.ts';
 import { FINAL_CHECK_BEGINS } from '../rules/cost-meter.ts';
 import { compareReplicas, untilConverged } from './convergence.ts';
@@ -72,9 +71,6 @@ export async function runFinalCheck(story: GossipStory, scenario: Scenario): Pro
   story.nemesis.stop();
   const running = story.dice.shuffled(story.replicas).filter((node) => story.isUp(node));
   if (running.length === 0) return;
-  const mayLoseWrites = story.writeCount > 0 && running.some((node) => hasRestarted(story, node));
-  if (mayLoseWrites && stopsForLaterStep(story, scenario, { what: 'a restart', step: 'A3' }))
-    return;
   if (story.step >= 'A2' && endsWithBareMajority(story, scenario)) await checkBareMajority(story);
   // A new write or a restart could wake up a stuck replica, so the old writes must spread first.
   await untilConverged(story, running);

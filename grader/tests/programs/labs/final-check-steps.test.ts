@@ -1,4 +1,4 @@
-/** A final check must not ask a step's worked answer to recover from a later step's fault. */
+/** A final check that a scenario asks for runs, even after a fault that a later step covers. */
 import { expect, test } from 'vitest';
 import { writeAnswerCopy } from '../../../engine/answers/answer-copy.ts';
 import { buildProgramAfter } from '../../../engine/answers/answers.ts';
@@ -57,18 +57,16 @@ const CASES = {
 
 for (const [title, run] of Object.entries(CASES)) {
   const [id, step, later] = title.split(/[ :]/);
-  test.runIf(isTested(id))(`the final check stops in ${title}`, async () => {
+  test.runIf(isTested(id))(`the final check runs in ${title}`, async () => {
     const [lab, kit] = [findLab(id), await loadKit(id)];
-    const folder = writeAnswerCopy(lab, id + step.toLowerCase(), buildProgramAfter(lab, step));
-    const program = await loadProgram(`${folder}/index.ts`, lab, step[0]);
-    const runAt = (own: string) => {
-      const scenario = completeOwnTest({ title, run, steps: [own], finalCheck: true }, lab);
+    const scenario = completeOwnTest({ title, run, steps: [step], finalCheck: true }, lab);
+    const runAnswer = async (last: string) => {
+      const folder = writeAnswerCopy(lab, id + last.toLowerCase(), buildProgramAfter(lab, last));
+      const program = await loadProgram(`${folder}/index.ts`, lab, step[0]);
       return runOnce({ kit, scenario, program, seed: 'custom/1' });
     };
-    expect(await runAt(step)).toMatchObject({
-      verdict: 'pass',
-      warnings: [expect.stringContaining(`until step ${later}`)],
-    });
-    expect((await runAt(later)).verdict).toBe('fail');
+    expect((await runAnswer(step)).verdict).toBe('fail');
+    const { verdict, warnings = [] } = await runAnswer(later);
+    expect([verdict, warnings]).toEqual(['pass', []]);
   });
 }
