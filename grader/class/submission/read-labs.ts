@@ -1,6 +1,5 @@
 /** Reads the labs in a submission. Shared by `--entry`, `npm run class` and the autograder. */
 import { listOriginalTexts } from '../../engine/loader/skeletons.ts';
-import { normalizeLineEnds } from '../../engine/loader/plain-file.ts';
 import { listLabFiles, listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { chooseFiles, type ChosenFiles, type LabFiles } from './choose-files.ts';
@@ -37,13 +36,16 @@ type Program = LabFolder & ChosenFiles & { readonly refused?: string };
 export const isElective = (lab: string): boolean =>
   LABS.some(({ id, elective }) => id === lab && elective);
 
+/** Drops comments and punctuation, so that neither notes nor reformatting count as work. */
+const toWords = (text: string): string => text.replaceAll(/\/\/.*|\/\*[^]*?(?:\*\/|$)|\W/g, '');
+
 const skeletons = new Map<string, readonly string[]>();
 
 function isSkeleton(lab: Lab, name: string, text: string): boolean {
   const file = `labs/${lab.folder}/${name}`;
   if (!listLabFiles(lab).written.includes(name)) return false;
-  if (!skeletons.has(file)) skeletons.set(file, listOriginalTexts(file));
-  return skeletons.get(file)?.includes(normalizeLineEnds(text).replace(/^\uFEFF/, '')) === true;
+  if (!skeletons.has(file)) skeletons.set(file, listOriginalTexts(file).map(toWords));
+  return skeletons.get(file)?.includes(toWords(text)) === true;
 }
 
 const isUntouched = ({ lab, files, refused }: Program): boolean =>

@@ -9,17 +9,19 @@ export async function runTrial(
   { kit, program, watchdog }: TaskContext,
 ): Promise<ResultOf<TrialTask>> {
   const world = new World({ seed: 'trial', watchdog });
-  const todoSteps: string[] = [];
+  const lackedSteps: ResultOf<TrialTask>['lackedSteps'] = [];
   world.observe((event) => {
-    if (event.type === 'bug' && event.error.step) todoSteps.push(event.error.step);
+    if (event.type === 'bug' && event.error.step) lackedSteps.push({ step: event.error.step });
   });
   await world.run(async () => {
     if ('lab' in task)
-      return kit.stepTrials?.[task.lab]?.(world, program, (step) => todoSteps.push(step));
+      return kit.stepTrials?.[task.lab]?.(world, program, (step, observation) =>
+        lackedSteps.push({ step, observation }),
+      );
     const boot = createBoot(program, () => task.config as object);
     world.addNode('n1', boot);
     world.startNode('n1');
     await world.sleep(1);
   });
-  return { todoSteps };
+  return { lackedSteps };
 }

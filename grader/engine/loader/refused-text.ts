@@ -1,4 +1,5 @@
 import { SEE_LANGUAGE_PAGE } from '../language/refusal.ts';
+import { blankComments } from './blank-comments.ts';
 import { findInBundle, type FindSource } from './find-in-bundle.ts';
 
 /**
@@ -26,6 +27,10 @@ const REFUSED_PATTERNS: readonly {
     hint: "In a string, write '<!' + '--'",
   },
 ];
+
+/** Keeps a comment such as `follower --> candidate` from getting a program rejected. */
+export const blankRefusedComments = (code: string): string =>
+  REFUSED_PATTERNS.some(({ pattern }) => code.search(pattern) >= 0) ? blankComments(code) : code;
 
 export function findForbiddenSyntax(code: string, findSource: FindSource): string[] {
   const messages = REFUSED_PATTERNS.flatMap(({ label, pattern, hint }) =>

@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { joinNames } from '../../kit/values.ts';
+import { blankComments } from '../loader/blank-comments.ts';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
 import { BundleSyntax } from '../loader/bundle-syntax.ts';
 import { findInBundle, type FindSource } from '../loader/find-in-bundle.ts';
@@ -31,8 +32,9 @@ const isLabFolder = (name: string): boolean =>
 
 /** Whether a file belongs to a lab, judging by its path or else by the files next to it. */
 export function isFileOf(lab: Lab, file: string): boolean {
-  const folders = file.split(/[\\/]/);
-  if (folders.some(isLabFolder)) return folders.includes(lab.folder);
+  // Use the innermost one, because a whole submission may be in a folder named after a lab.
+  const labFolder = file.split(/[\\/]/).findLast(isLabFolder);
+  if (labFolder !== undefined) return labFolder === lab.folder;
   const fullPath = resolveDisplayPath(file);
   const { written } = listLabFiles(lab);
   return [fullPath, path.dirname(fullPath)].some((folder) =>
@@ -77,21 +79,24 @@ export type MissingStep = {
   readonly lab: Lab;
   readonly step: string;
   readonly place?: SourceLocation;
-  /** Whether only a trial run shows that the step is missing, so that it may be a bug instead. */
-  readonly isUnmarked?: boolean;
+  /** What a trial run saw, if that is the only evidence. The step may then be buggy instead. */
+  readonly observation?: string;
 };
 
+/** The bundler turns `todo('A1')` into `(0, harness.todo)("A1")`, but keeps its line breaks. */
+const TODO_CALL = /\btodo\s*\)\(\s*["`](\w+)["`]\s*\)/g;
+
 /** Finds a dependency's unimplemented steps by searching the bundled code, without running it. */
-export function findMissingSteps(lab: Lab, { code, map }: SubmissionBundle): MissingStep[] {
-  const mapper = new StackMapper(map);
+export function findMissingSteps(lab: Lab, bundle: SubmissionBundle): MissingStep[] {
+  const code = blankComments(bundle.code);
+  const mapper = new StackMapper(bundle.map);
   const isStudentCode = (place: SourceLocation | undefined): place is SourceLocation =>
     place !== undefined &&
     isFileOf(lab, place.file) &&
     !lab.given.includes(path.basename(place.file));
   const findSource: FindSource = (line, column) => mapper.originalPlace(line, column);
   const syntax = new BundleSyntax(code);
-  // The bundler turns `todo('A1')` into `(0, harness.todo)("A1")`.
-  const todos = findInBundle(code, /\btodo\)\("(\w+)"\)/g, findSource).flatMap(({ match, place }) =>
+  const todos = findInBundle(code, TODO_CALL, findSource).flatMap(({ match, place }) =>
     isStudentCode(place) && syntax.isInIdentifier(match.index)
       ? [{ lab, step: match[1] ?? '', place }]
       : [],
@@ -124,7 +129,7 @@ export const describeAbsentLabs = (absent: readonly Lab[]): string[] =>
       `so it ran on the reference ${formatLabNames([id])}.`,
   );
 
-/** Explains why some parts ran on the reference solution, with one sentence per missing step. */
+/** Explains why some parts ran on the reference solution, with one message per missing step. */
 export function describeMissingSteps(
   byPart: ReadonlyMap<Part, readonly MissingStep[]>,
   parts: readonly Part[],
@@ -132,13 +137,17 @@ export function describeMissingSteps(
   const missingSteps = new Set(parts.flatMap((part) => byPart.get(part) ?? []));
   return [...missingSteps].map((missing) => {
     const ids = parts.filter((part) => byPart.get(part)?.includes(missing)).map(({ id }) => id);
-    const labName = formatLabNames([missing.lab.id]);
-    const where = missing.place ? ` (${missing.place.file}:${missing.place.line})` : '';
+    const { lab, step, place, observation } = missing;
+    const labName = formatLabNames([lab.id]);
     const partNames = `part${ids.length === 1 ? '' : 's'} ${joinNames(ids)}`;
-    const state = missing.isUnmarked ? 'missing or incomplete' : `not written yet${where}`;
-    return (
-      `Step ${missing.step} of your ${labName} is ${state}, ` +
-      `so ${partNames} ran on the reference ${labName}.`
-    );
+    const result = `so ${partNames} ran on the reference ${labName}.`;
+    if (observation !== undefined)
+      return (
+        `In a trial run of your ${labName}, ${observation}, ${result} ` +
+        `To see the failure, grade step ${step}, or the whole lab if that step passes: ` +
+        `npm run grade ${lab.id}${step.toLowerCase()}`
+      );
+    const where = place ? ` (${place.file}:${place.line})` : '';
+    return `Step ${step} of your ${labName} is not written yet${where}, ${result}`;
   });
 }

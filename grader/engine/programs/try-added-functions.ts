@@ -24,7 +24,8 @@ export async function tryAddedFunctions(
     if (outcome.kind === 'broken')
       throw new GraderFault(`Can't check step ${step} of ${dependency.id}: ${outcome.error}`);
     // If the program hangs or throws instead, the scenarios will report that.
-    if (outcome.kind === 'result' && outcome.result.todoSteps.includes(step)) found.push(candidate);
+    const lackedSteps = outcome.kind === 'result' ? outcome.result.lackedSteps : [];
+    if (lackedSteps.some((lacked) => lacked.step === step)) found.push(candidate);
   }
   return found;
 }

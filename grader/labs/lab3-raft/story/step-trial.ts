@@ -1,4 +1,4 @@
-/** Tells which steps a Raft lacks, among those that have no `todo` for a run to reach. */
+/** Tries the steps of a Raft that have no `todo` for a run to reach. */
 import type { NodeId, Plain, World } from '#harness';
 import { createBoot, type NodeProgram, type StepTrial } from '../../../kit/lab-kit.ts';
 
@@ -87,24 +87,33 @@ export const tryRaftSteps: StepTrial = async (world, program, reportLack) => {
   });
   const leader = await cluster.propose('first');
   if (!leader) return;
-  if (!(await cluster.waitUntilApplied(leader, 'first'))) return reportLack('B3');
+  if (!(await cluster.waitUntilApplied(leader, 'first')))
+    return reportLack('B3', `a leader didn't apply its command within ${PATIENCE / 1000} seconds`);
 
   const follower = SERVERS.find((id) => id !== leader) ?? leader;
   const { term } = await cluster.readStatus(leader);
   world.crash(follower);
   for (let i = 0; i < BACKLOG; i++) await world.invoke(leader, 'propose', `missed ${i}`);
   await cluster.restart();
-  if ((await cluster.readStatus(leader)).term < term) return reportLack('A4');
+  if ((await cluster.readStatus(leader)).term < term)
+    return reportLack('A4', "a server's term went down when it restarted");
   rejections = 0;
   const next = await cluster.propose('second');
   if (!next) return;
   await cluster.waitUntilApplied(follower, 'second');
-  if (!cluster.hasApplied(next, 'first')) return reportLack('C1');
-  if (rejections >= BACKLOG) return reportLack('B4');
-  if (await cluster.ignoresNewerReplies(next)) return reportLack('A3');
+  if (!cluster.hasApplied(next, 'first'))
+    return reportLack('C1', "after all servers restarted, the leader didn't reapply a command");
+  if (rejections >= BACKLOG)
+    return reportLack('B4', `a gap of ${BACKLOG} entries led to ${rejections} rejected requests`);
+  if (await cluster.ignoresNewerReplies(next))
+    return reportLack(
+      'A3',
+      'a replaced leader claimed to lead long after its requests got through again',
+    );
 
   for (const id of SERVERS) await world.invoke(id, 'snapshot');
   await cluster.restart();
   await world.sleep(PATIENCE);
-  if (!cluster.services.get(next)?.isRestored) reportLack('D3');
+  if (!cluster.services.get(next)?.isRestored)
+    reportLack('D3', 'a server restored no snapshot when it restarted');
 };

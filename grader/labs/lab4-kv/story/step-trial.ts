@@ -23,5 +23,6 @@ export const tryStoreSteps: StepTrial = async (world, program, reportLack) => {
   lostReplies.lift();
   await appending;
   const outcome = (await call({ op: 'get', key: 'k' })) as Outcome;
-  if (outcome.status === 'ok' && outcome.answer?.startsWith('xx')) reportLack('B3');
+  if (outcome.status === 'ok' && outcome.answer?.startsWith('xx'))
+    reportLack('B3', 'a retried append was executed more than once');
 };
