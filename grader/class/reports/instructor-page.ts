@@ -104,6 +104,7 @@ function formatRemarks({ student, grade }: ReportRow): string {
     ...(error === undefined ? [] : [`Not graded: ${error}`]),
     ...(isCarriedOver ? ['The grade is from an earlier submission.'] : []),
     ...describeStudent(student),
+    ...(grade.result?.substitutions ?? []),
     ...notes,
     ...problems,
     ...noteManualGrade(grade),

@@ -1,0 +1,29 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { buildProgramAfter } from '../../../engine/answers/answers.ts';
+import { findLab } from '../../../labs/run-scenario.ts';
+import { makeFolder, runClass, within } from '../../support/class/try-class.ts';
+
+function submit(student: string, id: string, step: string) {
+  const lab = findLab(id);
+  const files = Object.fromEntries(buildProgramAfter(lab, step));
+  return within(`in/${student}/labs/${lab.folder}`, files);
+}
+
+test('the summary, the table and the reports say who was graded on the reference', async () => {
+  const top = makeFolder({
+    ...submit('ada', 'lab3', 'D3'),
+    ...submit('ada', 'lab4', 'A3'),
+    ...submit('bob', 'lab3', 'B4'),
+    ...submit('bob', 'lab4', 'A3'),
+  });
+  const reports = path.join(top, 'reports');
+  const flags = { labs: ['lab4'], only: '4a-nobody-waits', seeds: 1, jobs: 1, reports };
+  const { code, said, remarks } = await runClass(top, { ...flags, runTasks: 'really' });
+  expect(code).toBe(0);
+  expect(said).toMatch(/Graded on the reference.*\s+· bob: In a trial run/);
+  expect(remarks).toEqual(['', expect.stringContaining('ran on the reference Lab 3')]);
+  const page = fs.readFileSync(path.join(reports, 'index.html'), 'utf8');
+  expect(page.match(/ran on the reference Lab 3/g)).toHaveLength(1);
+});
