@@ -55,7 +55,7 @@ export const lab4: LabManifest = {
         '4b-partitions',
         '4b-swarm',
       ],
-      unscored: ['4b-one-server', '4b-slow-network'],
+      unscored: ['4b-one-server', '4b-slow-network', '4b-many-clerks'],
     },
     {
       id: 'C',

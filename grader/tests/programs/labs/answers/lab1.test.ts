@@ -30,6 +30,13 @@ testAnswers('lab1', [
     to: 'bound === MAX_BOUND ? FIRST_BOUND : $&',
   },
   {
+    step: 'B1',
+    killer: '1b-many-clients',
+    mistake: 'picks a six-digit client ID',
+    from: /(clientId = .*env.random\(\))/,
+    to: '$1 * 1e6 >>> 0',
+  },
+  {
     step: 'B2',
     killer: '1b-lost-reply',
     mistake: 'refuses nothing',

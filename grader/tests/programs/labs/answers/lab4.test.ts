@@ -66,11 +66,10 @@ const mistakes = [
   },
   {
     step: 'B2',
-    killer: '4b-clerks-of-one-node',
-    seed: 9,
-    mistake: 'picks a 16-bit client ID',
+    killer: '4b-many-clerks',
+    mistake: 'picks a six-digit client ID',
     from: /(clientId = .*env.random\(\))/,
-    to: '$1 * 2 ** 16 >>> 0',
+    to: '$1 * 1e6 >>> 0',
   },
   {
     step: 'B3',
