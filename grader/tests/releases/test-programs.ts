@@ -2,7 +2,13 @@ import { execFile } from 'node:child_process';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { isTested, isTestedRelease, TESTED_LABS } from '../support/tested-labs.ts';
 import { listFields } from '../support/releases/public-words.ts';
-import { LIKE_NODE, OWN_RULES, readCommands, readList } from '../support/releases/recording.ts';
+import {
+  LIKE_NODE,
+  listReleases,
+  OWN_RULES,
+  readCommands,
+  readList,
+} from '../support/releases/recording.ts';
 import { compareWithLater } from '../support/releases/repeated-code.ts';
 import { UpdatedClone } from '../support/releases/updated-clone.ts';
 
@@ -47,7 +53,9 @@ export async function testPrograms(release: string): Promise<void> {
     expect([testResults.length, numPassedTests]).toEqual([own.length, numTotalTests]);
   });
 
-  test.each(listUnique((lab) => `^released/scenarios-${lab}/`))(
+  // For the newest release, the comparison of scores runs these.
+  const isNewest = release === listReleases().at(-1);
+  test.each(isNewest ? [] : listUnique((lab) => `^released/scenarios-${lab}/`))(
     'five of its %s scenarios pass, unchanged',
     async (lab) => {
       const { scenarios } = await clone.grade(`${lab} --suites released/scenarios-${lab}`);

@@ -1,0 +1,3 @@
+import { defineSuite } from '#kit/suite';
+
+export default defineSuite({ lab: 'lab1', parts: { B: ['bank-restarts'] }, seeds: { story: 2 } });

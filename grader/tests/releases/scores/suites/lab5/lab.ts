@@ -1,0 +1,3 @@
+import { defineSuite } from '#kit/suite';
+
+export default defineSuite({ lab: 'lab5', parts: { B: ['controller-dies'] }, seeds: { story: 2 } });

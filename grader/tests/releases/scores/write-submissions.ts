@@ -1,0 +1,113 @@
+/**
+ * Usage: write-submissions.ts CHECKOUT RELEASE LAB FOLDER
+ * Writes a lab's submissions, made from a release's own programs, and prints how to grade them.
+ * CHECKOUT is a temporary checkout of that release.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Lab } from '../../../kit/manifest.ts';
+import { editSources } from '../../../tools/edit-source.ts';
+import { unpackRelease } from '../../support/releases/recording.ts';
+
+export type PlannedSubmission = {
+  readonly name: string;
+  readonly entry: string;
+  /** The steps whose built-in scenarios to run. */
+  readonly steps: readonly string[];
+  /** The folder of a custom suite to run too. */
+  readonly suite: string | undefined;
+};
+
+type Files = Record<string, string>;
+type Edit = { step?: string; mistake?: string; choice?: string; from: string | RegExp; to: string };
+
+const [checkout, release, labId, folder] = process.argv.slice(2);
+const load = (file: string) => import(pathToFileURL(path.join(checkout, 'grader', file)).href);
+const { findLab } = await load('labs/run-scenario.ts');
+const { buildProgramAfter, readAnswers } = await load('engine/answers/answers.ts');
+const lab: Lab = findLab(labId);
+const answers: { id: string; steps: string[] }[] = readAnswers(lab);
+
+const readAnswer = (id: string, step: string): Files =>
+  Object.fromEntries(buildProgramAfter(findLab(id), step));
+
+/** Reads the mistakes and the permitted designs that the release's tests plant in its answers. */
+async function readEdits(): Promise<Edit[]> {
+  const tests = 'tests/programs/labs/answers';
+  fs.writeFileSync(
+    path.join(checkout, 'grader', tests, 'shared-tests.ts'),
+    'export const edits = [], testAnswers = (_, ...lists) => edits.push(...lists.flat());',
+  );
+  await load(`${tests}/${labId}.test.ts`);
+  return (await load(`${tests}/shared-tests.ts`)).edits;
+}
+
+/** These suites leave the verdict to the final check. Some name too early a step, on purpose. */
+function copySuite(): string | undefined {
+  const original = path.join(import.meta.dirname, 'suites', labId);
+  if (!fs.existsSync(original)) return undefined;
+  fs.cpSync(original, path.join(folder, 'suite'), { recursive: true });
+  return path.join(folder, 'suite');
+}
+
+const suite = copySuite();
+const planned: PlannedSubmission[] = [];
+
+function add(name: string, steps: readonly string[], labs: Record<string, Files>): void {
+  const top = path.join(folder, String(planned.length));
+  for (const [id, files] of Object.entries(labs)) {
+    const labFolder = path.join(top, findLab(id).folder);
+    fs.mkdirSync(labFolder, { recursive: true });
+    for (const [file, text] of Object.entries(files))
+      fs.writeFileSync(path.join(labFolder, file), text);
+  }
+  planned.push({ name, entry: path.join(top, lab.folder, 'index.ts'), steps, suite });
+}
+
+function addAnswers(edits: readonly Edit[]): void {
+  for (const [index, { id, steps }] of answers.entries()) {
+    const files = readAnswer(labId, id);
+    add(`answer ${id}`, [...steps, ...(answers[index + 1]?.steps ?? [])], { [labId]: files });
+    for (const { mistake, choice, from, to } of edits.filter(({ step }) => step === id))
+      add(`${id} that ${mistake ?? choice}`, steps, { [labId]: editSources(files, from, to) });
+  }
+}
+
+function addOwnLowerLabs(): void {
+  const finished = readAnswer('lab3', 'D3');
+  const buggy = editSources(
+    finished,
+    /('AppendEntries', args[^]*?)this.observeTerm\(reply.term\);/,
+    '$1',
+  );
+  const rafts = {
+    'a Raft at B2': readAnswer('lab3', 'B2'),
+    'a Raft at B4': readAnswer('lab3', 'B4'),
+    'a Raft at D2': readAnswer('lab3', 'D2'),
+    'a finished Raft': finished,
+    'a buggy Raft': buggy,
+    'a buggy Raft with a comment': { ...buggy, 'log.ts': `${buggy['log.ts']}// TODO D1\n` },
+  };
+  const above = { lab4: readAnswer('lab4', 'C3'), [labId]: readAnswer(labId, 'C2') };
+  const steps = labId === 'lab4' ? ['A3'] : ['B2'];
+  for (const [name, lab3] of Object.entries(rafts)) add(`C2 on ${name}`, steps, { ...above, lab3 });
+  if (labId === 'lab5')
+    add('C2 on a store at B2', steps, { ...above, lab4: readAnswer('lab4', 'B2') });
+}
+
+function addRecordedSuite(): void {
+  const top = path.join(folder, 'recorded');
+  unpackRelease(release, top);
+  planned.push({
+    name: 'the solution, on copies of its scenarios',
+    entry: path.join(top, 'labs', lab.folder, 'index.ts'),
+    steps: [],
+    suite: path.join(top, `released/scenarios-${labId}`),
+  });
+}
+
+addAnswers(await readEdits());
+if (lab.lower.length > 0) addOwnLowerLabs();
+addRecordedSuite();
+console.log(JSON.stringify(planned));
