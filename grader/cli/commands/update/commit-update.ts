@@ -1,8 +1,8 @@
 /** Records an update as a git merge, so that `git push` and later updates work normally. */
 import path from 'node:path';
-import type { BranchMove } from './course-update.ts';
+import type { BranchMove, CourseChange } from './course-update.ts';
 import type { FetchedCourse } from './fetch-course.ts';
-import { listDifferences, type Repository, type Tree } from './repository.ts';
+import type { Repository, Tree, TreeEntry } from './repository.ts';
 
 /** The fallback commit identity, for a student who hasn't configured one. */
 const IDENTITY = Object.fromEntries(
@@ -11,15 +11,6 @@ const IDENTITY = Object.fromEntries(
     [`GIT_${role}_EMAIL`, 'update@localhost'],
   ]),
 );
-
-/** Formats entries for `git update-index --index-info`. Mode 0 removes a file. */
-const formatIndex = ({ tree, commit }: FetchedCourse, files: readonly string[]): string =>
-  files
-    .map((file) => {
-      const { mode, blob } = tree.get(file) ?? { mode: '0', blob: '0'.repeat(commit.length) };
-      return `${mode} ${blob}\t${file}\0`;
-    })
-    .join('');
 
 function writeMerge(
   repository: Repository,
@@ -45,22 +36,35 @@ function writeMerge(
 export function commitUpdate(
   fetched: FetchedCourse,
   base: Tree,
+  changes: readonly CourseChange[],
   overwritten: ReadonlySet<string>,
   tempFolder: string,
 ): BranchMove {
   const { repository, commit, tree } = fetched;
   const from = repository.run(['rev-parse', 'HEAD']);
   const head = repository.readTree(from);
-  const staged = new Set(
-    repository.run(['diff-index', '--cached', '--name-only', '-z', from]).split('\0'),
-  );
-  const updated = listDifferences(base, tree).filter(
-    (file) => head.get(file)?.blob === base.get(file)?.blob || overwritten.has(file),
-  );
+  // Mode 0 removes a file.
+  const removed: TreeEntry = { mode: '0', blob: '0'.repeat(commit.length) };
+  const updateEntry = (local: Tree, { file, merge }: CourseChange): TreeEntry | undefined => {
+    const entry = local.get(file);
+    const isUnedited = [entry, head.get(file)].every((one) => one?.blob === base.get(file)?.blob);
+    if (isUnedited || overwritten.has(file)) return tree.get(file) ?? removed;
+    if (!entry?.mode.startsWith('100')) return undefined;
+    const edited = repository.readFiles(local, [file]).get(file);
+    const input = edited && merge?.(edited);
+    return input && { ...entry, blob: repository.run(['hash-object', '-w', '--stdin'], { input }) };
+  };
+  /** Formats the changes to a commit or the index, for `git update-index --index-info`. */
+  const formatEntries = (local: Tree): string =>
+    changes
+      .map((change) => {
+        const entry = updateEntry(local, change);
+        return entry ? `${entry.mode} ${entry.blob}\t${change.file}\0` : '';
+      })
+      .join('');
   const isBehind = repository.tryRun(['merge-base', '--is-ancestor', from, commit]) !== undefined;
   const to = isBehind
     ? commit
-    : writeMerge(repository, [from, commit], formatIndex(fetched, updated), tempFolder);
-  const unstaged = updated.filter((file) => !staged.has(file) || overwritten.has(file));
-  return { from, to, index: formatIndex(fetched, unstaged) };
+    : writeMerge(repository, [from, commit], formatEntries(head), tempFolder);
+  return { from, to, index: formatEntries(repository.readIndex()) };
 }

@@ -1,7 +1,7 @@
 /** Formats the report that `npm run update` prints: what it kept, replaced, added and removed. */
 import { diffLines } from '../../../formats/text/diff-lines.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
-import type { CourseUpdate } from './course-update.ts';
+import { isGenerated, type CourseUpdate } from './course-update.ts';
 import type { UpdateStep } from './plan-update.ts';
 import { RESTORE_COMMAND } from '../../../engine/loader/replaced-files.ts';
 import { RECORD_FILE } from '../../workspace/record.ts';
@@ -69,13 +69,15 @@ const findLabFolder = ({ file }: UpdateStep): string => file.split('/').slice(0,
  * @param pathExists whether a file or folder exists before the update
  */
 export function formatSummary(
-  { versions: { before, after }, canChangeScores }: CourseUpdate,
+  { versions: { before, after }, canChangeScores, addedLabs = [] }: CourseUpdate,
   steps: readonly UpdateStep[],
   copiesDir: string,
   pathExists: (file: string) => boolean,
 ): string[] {
   const skeletons = steps.filter(({ kind, action }) => kind === 'skeleton' && action === 'update');
   const updatedLabs = new Set(skeletons.map(findLabFolder));
+  const losesEdits = steps.some(({ action, file }) => action === 'overwrite' && !isGenerated(file));
+  const labsAtRisk = losesEdits ? addedLabs : [];
   return [
     ...steps
       .filter(({ action }) => action === 'keep')
@@ -87,6 +89,10 @@ export function formatSummary(
         `  ${copiesDir}/yours/${file}`,
         '',
       ]),
+    ...labsAtRisk.map((lab) => `${lab} may not work until you repeat your edits in those files.`),
+    ...steps
+      .filter(({ action }) => action === 'merge')
+      .map(({ file }) => `${file} now has both your edits and the course's changes.`),
     ...steps.flatMap((step) => formatInstructorEdit(step, copiesDir)),
     // Only a workspace that `init` created has this file. A clone of the course doesn't.
     ...(pathExists(RECORD_FILE) ? steps.flatMap(formatRemovals) : []),
@@ -96,7 +102,7 @@ export function formatSummary(
     ...[...updatedLabs]
       .filter((folder) => !pathExists(folder))
       .map((folder) => `New lab: ${folder}/README.md`),
-    canChangeScores
+    canChangeScores || labsAtRisk.length > 0
       ? 'Scores can change: the tests, or the code that runs them, are different. Grade again.'
       : 'Scores do not change: the tests, and the code that runs them, are the same.',
   ];

@@ -3,16 +3,17 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describeFile } from './finish-update.mjs';
 import { hashFile } from '../../workspace/record.ts';
-import { isProgramFile, type CourseChange } from './course-update.ts';
+import { isProgramFile, readIfThere, type CourseChange } from './course-update.ts';
 
 export type UpdateStep = CourseChange & {
   /**
    * `update`: the file is unmodified, so apply the course's change.
+   * `merge`: the file was modified, and `after` has both those edits and the course's change.
    * `keep`: the student has modified the file, so leave it alone.
    * `overwrite`: the file was modified, but the course can't run without the new version.
    * `replace-edit`: an instructor probably made the local edits, so install their new version.
    */
-  readonly action: 'update' | 'keep' | 'overwrite' | 'replace-edit';
+  readonly action: 'update' | 'merge' | 'keep' | 'overwrite' | 'replace-edit';
   /** The file's hash at planning time, or 'missing', or 'no plain file' (a link or folder). */
   readonly diskState: string;
 };
@@ -39,9 +40,14 @@ function chooseAction(localPath: string, change: CourseChange, diskState: string
 }
 
 export const planUpdate = (folder: string, changes: readonly CourseChange[]): UpdateStep[] =>
-  changes.flatMap((change) => {
+  changes.flatMap((change): UpdateStep[] => {
     const localPath = path.join(folder, change.file);
     const diskState = describeFile(localPath);
     const action = chooseAction(localPath, change, diskState);
-    return action ? [{ ...change, action, diskState }] : [];
+    if (!action) return [];
+    const isEdited = action !== 'update' && diskState !== 'no plain file';
+    const edited = isEdited ? readIfThere(localPath) : undefined;
+    const merged = edited && change.merge?.(edited);
+    if (!merged) return [{ ...change, action, diskState }];
+    return merged.equals(edited) ? [] : [{ ...change, after: merged, action: 'merge', diskState }];
   });

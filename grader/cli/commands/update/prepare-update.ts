@@ -35,7 +35,7 @@ export function openScratchFolder(root: string): string {
  */
 export function saveCopies(root: string, into: string, steps: readonly UpdateStep[]): void {
   for (const { file, action, after } of steps) {
-    if (action === 'overwrite' || action === 'replace-edit')
+    if (action === 'overwrite' || action === 'replace-edit' || action === 'merge')
       writeFileAtomic(path.join(root, into, 'yours', file), fs.readFileSync(path.join(root, file)));
     if (action === 'keep' && after) writeFileAtomic(path.join(root, into, 'new', file), after);
   }

@@ -7,7 +7,10 @@ import { updateError } from './course-update.ts';
 export type TreeEntry = { readonly mode: string; readonly blob: string };
 export type Tree = ReadonlyMap<string, TreeEntry>;
 
-type GitOptions = { readonly input?: string; readonly env?: Readonly<Record<string, string>> };
+type GitOptions = {
+  readonly input?: string | Buffer;
+  readonly env?: Readonly<Record<string, string>>;
+};
 
 const MAX_OUTPUT_BYTES = 1 << 30;
 
@@ -72,6 +75,12 @@ export class Repository {
 
   readTree(commit: string): Tree {
     const rows = this.run(['ls-tree', '-r', '-z', commit]).matchAll(/(\d+) \w+ (\w+)\t([^\0]+)/g);
+    return new Map([...rows].map(([, mode = '', blob = '', file = '']) => [file, { mode, blob }]));
+  }
+
+  /** Reads the staged version of every file. */
+  readIndex(): Tree {
+    const rows = this.run(['ls-files', '--stage', '-z']).matchAll(/(\d+) (\w+) \d\t([^\0]+)/g);
     return new Map([...rows].map(([, mode = '', blob = '', file = '']) => [file, { mode, blob }]));
   }
 

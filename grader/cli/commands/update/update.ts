@@ -20,7 +20,7 @@ import { compareWorkspace } from './compare-workspaces.ts';
 import {
   COPIES_FOLDER,
   hintAtOwnRepository,
-  LOCK_FILE,
+  isGenerated,
   readIfThere,
   readVersion,
   updateError,
@@ -56,12 +56,23 @@ async function compareWithSource(root: string, source: string | undefined, scrat
   return compareClone(fetchCourse(Repository.find(root), source, scratch), root, version, scratch);
 }
 
-/** Whether a file is generated, in which case changes to it aren't the student's work. */
-const isGenerated = (file: string): boolean => file === LOCK_FILE || file.startsWith('.course/');
-
 const MAX_NAMED_FILES = 10;
 
-function assertNothingEdited(overwritten: readonly string[]): void {
+/** Says how to get past edited files. Replacing them could unregister a lab that was added. */
+function adviseOnEdits({ addedLabs = [], mergeableCommit }: CourseUpdate): string[] {
+  const merge = mergeableCommit && `commit them and run: git merge ${mergeableCommit.slice(0, 12)}`;
+  if (addedLabs.length > 0)
+    return [
+      `Replacing them could break what you have added: ${addedLabs.join(', ')}.`,
+      `To keep your edits, ${merge ?? 'clone the new version with git, and repeat them there.'}`,
+    ];
+  return [
+    'To replace them and save copies of yours, run the command again with: -- --overwrite',
+    ...(merge ? [`If you made the edits for your class, ${merge}`] : []),
+  ];
+}
+
+function assertNothingEdited(update: CourseUpdate, overwritten: readonly string[]): void {
   const edited = overwritten.filter((file) => !isGenerated(file));
   if (edited.length === 0) return;
   const more = edited.length - MAX_NAMED_FILES;
@@ -70,7 +81,7 @@ function assertNothingEdited(overwritten: readonly string[]): void {
       'You have edited these files, but the updated course needs its own versions of them:',
       ...edited.slice(0, MAX_NAMED_FILES).map((file) => `  ${file}`),
       ...(more > 0 ? [`  … and ${more} more`] : []),
-      'To replace them and save copies of yours, run the command again with: -- --overwrite',
+      ...adviseOnEdits(update),
     ].join('\n'),
   );
 }
@@ -80,7 +91,7 @@ function prepare(root: string, scratch: string, update: CourseUpdate, mayOverwri
   const steps: UpdateStep[] = planUpdate(root, update.changes);
   const listFiles = (action: UpdateStep['action']): string[] =>
     steps.filter((step) => step.action === action).map(({ file }) => file);
-  if (!mayOverwrite) assertNothingEdited(listFiles('overwrite'));
+  if (!mayOverwrite) assertNothingEdited(update, listFiles('overwrite'));
   const branchMove = update.commit?.(new Set(listFiles('overwrite')), listFiles('keep'));
   if (steps.length === 0 && !branchMove) return undefined;
   const copies = `${COPIES_FOLDER}/${new Date().toISOString().replaceAll(':', '-')}`;
