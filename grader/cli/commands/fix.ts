@@ -3,6 +3,7 @@ import { readCourseSources } from '../../engine/install/course-sources.ts';
 import { displayPath, solutionFolder } from '../../engine/paths.ts';
 import {
   gradePuzzle,
+  listPuzzleNames,
   listPuzzles,
   createPuzzleCopy,
   readSolvedPuzzles,
@@ -86,6 +87,7 @@ async function chooseIndependentPart(lab: Lab, parts: readonly Part[]): Promise<
 /** Selects a puzzle by number, defaulting to the first unsolved one. @throws UsageError */
 async function choosePuzzle(target: GradeTarget, typed?: string): Promise<ChosenPuzzle> {
   const { lab } = target;
+  if (listPuzzleNames(lab).length === 0) throw new UsageError(`${lab.id} has no puzzles.`);
   if (readCourseSources(solutionFolder(lab)).size === 0)
     throw new UsageError('Puzzles show parts of the solution, which your instructor has left out.');
   const record = readStepRecord(lab.id);

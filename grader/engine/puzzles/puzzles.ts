@@ -57,11 +57,10 @@ function readSolution(lab: Lab): SourceFiles {
  * Lists the mutants that are puzzles, in an order that reveals nothing. Students' copies are stored
  * by number, so new puzzles must not be inserted between existing ones.
  */
-export const listPuzzleNames = (lab: Lab): string[] =>
-  fs
-    .readFileSync(path.join(gradingFolder(lab), 'puzzles.txt'), 'utf8')
-    .trim()
-    .split(/\s+/);
+export function listPuzzleNames(lab: Lab): string[] {
+  const file = path.join(gradingFolder(lab), 'puzzles.txt');
+  return fs.existsSync(file) ? (fs.readFileSync(file, 'utf8').match(/\S+/g) ?? []) : [];
+}
 
 /** For an independent part, drops the other parts' solution files. Starter files replace them. */
 function chooseFiles(solution: SourceFiles, { parts }: Lab, part: Part): SourceFiles {

@@ -1,7 +1,8 @@
 /** Loads a lab's *plays*, the runnable demos in the lecture notes, and finds their programs. */
+import fs from 'node:fs';
 import path from 'node:path';
 import { providedProgramName, type Experiment, type Play } from '../../kit/plays.ts';
-import { gradingFolder, mutantFolder, solutionEntry } from '../paths.ts';
+import { gradingFolder, mutantFolder, ROOT, solutionEntry } from '../paths.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
 /** Returns the entry file of a play's program: a buggy, partial or complete solution. */
@@ -27,9 +28,15 @@ export type PlayFile = {
   readonly experiments?: readonly Experiment[];
 };
 
+export const hasPlayFile = ({ folder }: Lab): boolean =>
+  fs.existsSync(path.join(ROOT, 'labs', folder, 'play.ts'));
+
 /** Loads a lab's plays. The import path must keep this form so that the bundler can resolve it. */
-export const loadPlayFile = ({ folder }: Lab): Promise<PlayFile> =>
-  import(`../../../labs/${folder}/play.ts`) as Promise<PlayFile>;
+export async function loadPlayFile(lab: Lab): Promise<PlayFile> {
+  if (!hasPlayFile(lab)) return { plays: [] };
+  const { folder } = lab;
+  return { plays: [], ...((await import(`../../../labs/${folder}/play.ts`)) as Partial<PlayFile>) };
+}
 
 export const loadPlays = async (lab: Lab): Promise<readonly Play[]> =>
   (await loadPlayFile(lab)).plays;

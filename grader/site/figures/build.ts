@@ -8,7 +8,7 @@ import vm from 'node:vm';
 import { transform, type Plugin } from 'esbuild';
 import { packageFolder, ROOT, solutionEntry } from '../../engine/paths.ts';
 import { describePlayEdits, readPlayTexts } from '../../engine/programs/edited-plays.ts';
-import { loadPlayFile, loadPlays } from '../../engine/run/plays.ts';
+import { hasPlayFile, loadPlayFile, loadPlays } from '../../engine/run/plays.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { findView } from '../../viewer/file/run-page-file.ts';
 import { treeShakePlugin } from '../../viewer/file/tree-shake-plugin.ts';
@@ -39,18 +39,15 @@ const useBrowserKit: Plugin = {
  * Generates a lab's engine script. It's separate because it is large, and recorded runs can be
  * shown without it.
  */
-const writeEngineScript = (
-  { id, folder, title }: Lab,
-  completedSteps: readonly string[],
-): string => `
-  import * as play from './labs/${folder}/play.ts';
-  import { kit } from '#kit/${id}';
+const writeEngineScript = (lab: Lab, completedSteps: readonly string[]): string => `
+  ${hasPlayFile(lab) ? `import * as play from './labs/${lab.folder}/play.ts'` : 'const play = {}'};
+  import { kit } from '#kit/${lab.id}';
   import { findProgram } from './${PAGE}/lab-programs.ts';
   import { createEngine } from './grader/site/figures/run/create-engine.ts';
   import { addEngine } from './grader/site/figures/run/figure-engine.ts';
-  const { plays, experiments = [] } = play;
-  const facts = ${JSON.stringify({ id, title, completedSteps })};
-  addEngine('${id}', createEngine({ ...facts, kit, plays, experiments, findProgram }));
+  const { plays = [], experiments = [] } = play;
+  const facts = ${JSON.stringify({ id: lab.id, title: lab.title, completedSteps })};
+  addEngine('${lab.id}', createEngine({ ...facts, kit, plays, experiments, findProgram }));
 `;
 
 /**
