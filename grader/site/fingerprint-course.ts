@@ -30,5 +30,14 @@ function describeFolder(folder: string): string {
     .join(' ');
 }
 
-/** Returns a fingerprint of file modification times, for detecting when to rebuild the site. */
-export const fingerprintCourse = (): string => FOLDERS.map(describeFolder).join('\n');
+/**
+ * Returns a fingerprint of file modification times, for detecting when to rebuild the site.
+ * @param linked the paths of other files that the site shows
+ */
+export const fingerprintCourse = (linked: readonly string[] = []): string =>
+  [
+    ...FOLDERS.map(describeFolder),
+    ...linked.map(
+      (file) => fs.statSync(path.join(WORKSPACE, file), { throwIfNoEntry: false })?.mtimeMs,
+    ),
+  ].join('\n');

@@ -1,3 +1,4 @@
+import { unescape } from 'node:querystring';
 import MarkdownIt from 'markdown-it';
 
 const markdown = new MarkdownIt({ html: true });
@@ -43,6 +44,13 @@ export function parsePage(source: string): MarkdownPage {
     fences: findFences(tokens),
   };
 }
+
+/**
+ * Renders the Markdown in <summary> elements, such as a hint's question. The parser doesn't process
+ * Markdown inside HTML blocks.
+ */
+export const renderSummaries = (block: string): string =>
+  block.replaceAll(/(?<=<summary>).*?(?=<\/summary>)/gs, (text) => markdown.renderInline(text));
 
 function parseFrontMatter(lines: string): ReadonlyMap<string, string> {
   const pairs = [...lines.matchAll(/^([\w-]+):[ \t]*(.*)$/gm)];
@@ -130,7 +138,7 @@ function findLinks(tokens: readonly Token[], lines: readonly string[]): Link[] {
     const html = [...findHtml(token).matchAll(/\b(?:href|src)="([^"]*)"/g)].map(([, href]) => href);
     return [...marked, ...html].flatMap((encoded) => {
       if (encoded === undefined || encoded === null) return [];
-      const href = decodeURI(String(encoded));
+      const href = unescape(String(encoded));
       const inBlock = lines.slice(first, end).findIndex((line) => line.includes(href));
       return [{ href, line: first + Math.max(inBlock, 0) + 1 }];
     });

@@ -1,7 +1,7 @@
 /** Renders the pages that show a Markdown or source file from the repository. */
-import path from 'node:path';
 import { listWrittenNames } from '../engine/install/list-folder.mjs';
-import { ROOT } from '../engine/paths.ts';
+import { locateFile } from '../engine/install/locate-file.ts';
+import { findOriginal } from '../engine/loader/skeletons.ts';
 import { adaptForBrowser } from './adapt-for-browser.ts';
 import { addAnswerOffers } from './answers/answer-offer.ts';
 import { readSource, type SitePage } from './course.ts';
@@ -40,7 +40,8 @@ const foldDebrief = (page: SitePage, { content }: PageBody): PageBody => ({
 /** Renders a note's subtitle, such as "Note 11, about 50 minutes". */
 function renderFacts({ file, text }: SitePage): Html {
   const minutes = text?.front?.get('minutes');
-  return html`<p class="facts">Note ${file.slice(0, 2)}, about ${minutes} minutes</p> `;
+  const time = minutes && `, about ${minutes} minutes`;
+  return html`<p class="facts">Note ${file.slice(0, 2)}${time}</p> `;
 }
 
 /** Renders the "Without a terminal" links at the top of the first note and of each assignment. */
@@ -92,7 +93,7 @@ const renderProgram = (file: string, program: string): PageBody => ({
 
 /** Lists a folder's files without linking them, which would add hundreds of pages. */
 function renderFolder(folder: string): PageBody {
-  const names = listWrittenNames(path.join(ROOT, folder)).toSorted();
+  const names = listWrittenNames(locateFile(folder)).toSorted();
   return {
     content: html`<h1><code>${folder}</code></h1>
       <p>This folder of the course contains:</p>
@@ -103,6 +104,10 @@ function renderFolder(folder: string): PageBody {
   };
 }
 
+/** A skeleton in `labs/` may contain someone's solution, so a page shows the original. */
+const readUnsolved = (file: string): string =>
+  (file.startsWith('labs/') ? findOriginal(file) : undefined) ?? readSource(file);
+
 /** Renders a source file that another page links to, or a folder if `source` ends with a slash. */
 export const renderSource = (source: string): PageBody =>
-  source.endsWith('/') ? renderFolder(source) : renderProgram(source, readSource(source));
+  source.endsWith('/') ? renderFolder(source) : renderProgram(source, readUnsolved(source));

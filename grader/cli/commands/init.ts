@@ -68,7 +68,9 @@ function assertFreeFolder(folder: string, typed: string): void {
     throw new UsageError(`${typed} is a file. Specify a folder.`);
   if (fs.existsSync(path.join(folder, RECORD_FILE)))
     throw new UsageError(
-      `${typed} is already a workspace, so nothing was changed. Use the update command.`,
+      `${typed} is already a workspace, so nothing was changed. Use the update command.\n` +
+        `To release a lab or an edit, run init with a new folder, such as ../next, and then:\n` +
+        `  npm run update ../next -- --into ${quoteForShell(typed)}`,
     );
   if (!listWrittenNames(folder).every(isHarmless))
     throw new UsageError(`${typed} is not empty. Choose a new or empty folder.`);
@@ -118,7 +120,8 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
     suites: await loadSuites(flags.suites ?? [], labs),
     hasSolutions: !flags['no-solutions'],
   };
-  const files = await planWorkspace(choices);
+  const warnings: string[] = [];
+  const files = await planWorkspace(choices, (lines) => warnings.push(...lines));
   // Skip suites that are already packed. We only get packed suites when a student runs `update`,
   // and an instructor's mistake must not make the update fail.
   for (const suite of choices.suites.filter((one) => !isPacked(one)))
@@ -131,6 +134,7 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
     `  cd ${quoteForShell(typed)}`,
     `  npm run grade ${labs[0]?.id}`,
     ...describeProtection(choices),
+    ...warnings,
   ];
   console.log(lines.join('\n'));
   return 0;

@@ -8,9 +8,20 @@ const NOTICE =
 /** Matches a table row or a listed command that needs a worked answer. */
 const OFFER = /^(?=\||npm run ).*(npm run solution lab\d+[a-z]|--answer\b).*\r?\n/gm;
 
-/** Removes the instructions for getting a worked answer, for a handout that has none. */
+/** Matches a code block that `npm run check` has filled in from a solution. */
+const EXCERPT = /^```\w+ +file="?solutions\/.*\r?\n[^]*?^```/gm;
+
+/** Removes quoted solutions and offers of worked answers, for a handout that has neither. */
 export function removeAnswerOffers(course: Files): void {
   for (const [file, content] of course)
-    if (file.endsWith('.md')) course.set(file, Buffer.from(String(content).replaceAll(OFFER, '')));
+    if (file.endsWith('.md'))
+      course.set(
+        file,
+        Buffer.from(
+          String(content)
+            .replaceAll(OFFER, '')
+            .replaceAll(EXCERPT, '*This handout leaves out the code.*'),
+        ),
+      );
   course.set(ANSWERS_PAGE, Buffer.from(NOTICE));
 }

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { readCourseSources } from '../../engine/install/course-sources.ts';
 import { HANDOUT } from '../../engine/install/handout.ts';
+import { listWrittenNames } from '../../engine/install/list-folder.mjs';
 import { solutionFolder, WORKSPACE } from '../../engine/paths.ts';
 import { readStepRecord } from '../../engine/saved/step-record.ts';
 import { addNotice } from '../../engine/saved/stored-file.ts';
@@ -12,10 +13,24 @@ import type { Lab } from '../../labs/index.ts';
 export const revealedFolder = ({ folder }: Lab): string =>
   path.join(WORKSPACE, 'solutions', folder);
 
+/** Whether a file in `solutions/` is something that a page links to, such as a picture. */
+export const isAttachment = (file: string): boolean => !/\.([cm]?[jt]s|md)$/.test(file);
+
+function copyAttachments(lab: Lab): void {
+  for (const name of listWrittenNames(solutionFolder(lab), { recursive: true })) {
+    const packed = path.join(solutionFolder(lab), name);
+    const copy = path.join(revealedFolder(lab), name);
+    if (!isAttachment(name) || fs.existsSync(copy) || !fs.statSync(packed).isFile()) continue;
+    fs.mkdirSync(path.dirname(copy), { recursive: true });
+    fs.copyFileSync(packed, copy);
+  }
+}
+
 /** Writes any missing solution files. Returns the names of existing files that differ. */
 export function revealSolution(lab: Lab): string[] {
   const differing: string[] = [];
   fs.mkdirSync(revealedFolder(lab), { recursive: true });
+  copyAttachments(lab);
   for (const [name, text] of readCourseSources(solutionFolder(lab))) {
     const file = path.join(revealedFolder(lab), name);
     if (!fs.existsSync(file)) fs.writeFileSync(file, text);

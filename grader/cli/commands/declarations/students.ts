@@ -60,6 +60,7 @@ export const STUDENT_COMMANDS = {
         value: 'URL',
         description: "the site's public URL, for link preview images",
       },
+      'no-solutions': { description: 'omit the worked answers, solutions and debriefs' },
       'no-exam-answers': { description: "omit the exam problems' answers and marking schemes" },
     },
     conflicts: [
@@ -72,6 +73,11 @@ export const STUDENT_COMMANDS = {
         flag: 'url',
         needs: 'out',
         sentence: '--url needs --out: npm run notes -- --out site --url URL',
+      },
+      {
+        flag: 'no-solutions',
+        needs: 'out',
+        sentence: '--no-solutions needs --out: npm run notes -- --out site --no-solutions',
       },
       {
         flag: 'no-exam-answers',

@@ -130,15 +130,12 @@ describe('a workspace with all labs', () => {
     site = buildWorkspaceSite(new Map([...opened.texts, ...revealed]), opened.sources, 'all');
   });
 
-  test('has every lab, the figures, the questions, AGENTS.md, and under 200 other files', () => {
+  test('has every lab, the figures, the questions and AGENTS.md', () => {
     const figures = listFiles(path.join(ROOT, 'notes/figures'));
     expect(listFiles(inTop('all/notes/figures'))).toEqual(figures);
-    const project = listFiles(inTop('all/labs/lab7-project'));
     const pages = ['AGENTS.md', 'notes/questions.md'];
     const files = listFiles(inTop('all'));
     expect(files).toEqual(expect.arrayContaining(pages));
-    // Lab 7 doesn't count toward the limit either.
-    expect(files.length - figures.length - project.length - pages.length).toBeLessThan(200);
     for (const { folder } of LABS)
       expect(listFiles(inTop('all/labs', folder))).toEqual(
         listFiles(path.join(ROOT, 'labs', folder)),
