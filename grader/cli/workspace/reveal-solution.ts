@@ -39,6 +39,10 @@ export function revealSolution(lab: Lab): string[] {
   return differing;
 }
 
+/** A lab that an instructor has added may have no debrief. */
+export const pointToDebrief = (lab: Lab): string =>
+  fs.existsSync(path.join(revealedFolder(lab), 'DEBRIEF.md')) ? ' Start with its DEBRIEF.md.' : '';
+
 function isPassed(lab: Lab): boolean {
   const record = readStepRecord(lab.id);
   const steps = lab.parts.flatMap((part) => (part.challenge ? [] : part.steps));
@@ -54,7 +58,7 @@ export function revealIfPassed(lab: Lab): void {
   if (!HANDOUT?.hasSolutions || fs.existsSync(folder) || !isPassed(lab)) return;
   try {
     revealSolution(lab);
-    addNotice(folder, 'now contains the reference solution. Start with its DEBRIEF.md.');
+    addNotice(folder, `now contains the reference solution.${pointToDebrief(lab)}`);
   } catch (error) {
     const why = describeWriteError(error);
     addNotice(folder, `cannot be written: ${why}. Fix that, then run: npm run solution ${lab.id}`);
