@@ -1,0 +1,63 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { encodePath, findLinkTarget, listUrls } from '../../../site/linked/link-target.ts';
+import { findPrivateReason } from '../../../site/linked/private-files.ts';
+import { parsePage } from '../../../site/markdown.ts';
+import { createTestFolder, writeFiles } from '../../support/temp-folder.ts';
+
+const listFiles = (page: string): (string | undefined)[] =>
+  listUrls(parsePage(page).tokens).map((url) => findLinkTarget(url, 'notes/page.md')?.file);
+
+test('finds a file with any name, in each kind of link', () => {
+  const names = fc.string({ unit: fc.constantFrom(...'a2 é課%#?&()\'",:;+<>[]'.split('')) });
+  const property = fc.property(names, (name) => {
+    const url = encodePath(`${name}.pdf`);
+    const links = [
+      `[a](${url}#page=2 "Title")`,
+      `[![a](${url}?raw=true)][b]\n\n[b]: <${url}>`,
+      `<IMG alt="href=x" SRC='${url}' srcset="${url} 1x, ${url} 2x">`,
+      `<details><summary>[a](${url})</summary><a href=${url}>a</a></details>`,
+    ];
+    expect(listFiles(links.join('\n\n'))).toEqual(Array(8).fill(`notes/${name}.pdf`));
+  });
+  fc.assert(property, { seed: 1 });
+});
+
+test('accepts a stray percent sign, and ignores comments and code', () => {
+  const page = '<a href="100%.pdf">a</a> <!-- <a href="exam.pdf"> --> `[a](b.pdf)`';
+  expect(listFiles(page)).toEqual(['notes/100%.pdf']);
+});
+
+test.each([
+  ['slides/week1.pdf', undefined],
+  ['notes/examples/client.ts', undefined],
+  ['labs/lab1-rpc/img/upload.png', undefined],
+  ['../exam.pdf', 'outside'],
+  ['.grades/journal.md', 'hidden'],
+  ['notes/.env', 'hidden'],
+  ['sources.json.gz', 'hidden'],
+  ['notes/exam/scenarios/data.json', 'suite'],
+  ['submissions/ada.zip', 'work'],
+  ['grades.csv', 'work'],
+  ['week1/ada/client.ts', 'work'],
+  ['labs/lab1-rpc/helper.ts', 'work'],
+  ['labs/lab1-rpc/client.ts.orig', 'work'],
+])('the reason not to publish %s is %s', (file, reason) => {
+  const home = path.join(createTestFolder('linked-'), 'course');
+  writeFiles(home, { 'notes/exam/lab.ts': '', [file]: '' });
+  expect(findPrivateReason(home, file)).toBe(reason);
+});
+
+test.each([
+  ['../private', 'symlink'],
+  ['solutions/lab1-rpc', 'symlink'],
+  ['submissions', 'symlink'],
+  ['slides', undefined],
+])('the reason not to follow a symbolic link to %s is %s', (folder, reason) => {
+  const home = path.join(createTestFolder('linked-'), 'course');
+  writeFiles(home, { 'notes/README.md': '', [`${folder}/file.pdf`]: '' });
+  fs.symlinkSync(path.join(home, folder), path.join(home, 'notes/link'), 'junction');
+  expect(findPrivateReason(home, 'notes/link/file.pdf')).toBe(reason);
+});
