@@ -134,8 +134,8 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
     `  cd ${quoteForShell(typed)}`,
     `  npm run grade ${labs[0]?.id}`,
     ...describeProtection(choices),
-    ...warnings,
   ];
   console.log(lines.join('\n'));
+  for (const line of warnings) console.error(line);
   return 0;
 }

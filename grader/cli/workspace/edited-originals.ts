@@ -22,7 +22,7 @@ export function describeEditedOriginals(labs: readonly Lab[]): string[] {
     '',
     'Your edits to these files were left out, and their originals were used:',
     ...edited.map((file) => `  ${file}`),
-    'If the edits are for all students, run this, and then start again with an empty folder:',
+    'If the edits are for all students, run this in the course, and then hand it out again:',
     ...UPDATE_ORIGINALS,
   ];
 }

@@ -61,7 +61,7 @@ beforeAll(async () => {
   installed = await installHandout(handout);
   handedOut = { ...installed.readAll(), ...handout.readAll() };
 
-  const pages = ['notes/week/one.md', 'notes/week-one.md'];
+  const pages = ['notes/week/one.md', 'notes/week-one.md', 'docs/lab1.md'];
   for (const page of pages) append(handout, page, `# Added as ${page}\n`);
   for (const file of [...PRIVATE, CLIENT]) append(handout, file, SECRET);
   append(
@@ -108,7 +108,7 @@ test("the site, the editor and hint use a handout's pages", () => {
   expect(files['index.html']).toMatch(/href="31-new.html"[^]*A new note/);
   expect(files['problems.html']).toBeUndefined();
   const linked = readLinked(sites.handout, '04-messages-and-rpc.html').join('');
-  expect(new Set(linked.match(/Added as [\w/.-]+/g)).size).toBe(2);
+  expect(new Set(linked.match(/Added as [\w/.-]+/g)).size).toBe(3);
   expect(warnings.at(-1)).toContain('no page links to notes/draft.md');
   expect(type(installed, 'hint', 'lab1a1').out).toContain('February 9');
 });
