@@ -95,6 +95,7 @@ function describeProtection({ suites, hasSolutions }: WorkspaceChoices): string[
     ...suites
       .map((suite) => describePackedSuite(suite, suites))
       .map((suite) => `Students run your suite with: ${formatSuiteCommand(suite)}`),
+    'To hand it out or update an earlier handout, see docs/instructors/customizing.md.',
     'Packed code prevents spoilers, but a student can run it and study it.',
     'Only a suite that you do not hand out is secret.',
   ];

@@ -58,7 +58,11 @@ export function suiteCheckLines(check: SuiteCheck, entries: readonly SuiteEntry[
     formatCount(sum(counted), 'point') +
     (builtIn > 0 ? ` (${builtIn} from built-in scenarios)` : '') +
     (extra > 0 ? `, plus ${extra} for challenges` : '');
-  if (scenarios.length === 0) return [`Total: ${total}.`, ...findings];
+  const parts = [...new Set(entries.map(({ part }) => part.id))].map(
+    (id) => `${id} ${sum(entries.filter(({ part }) => part.id === id))}`,
+  );
+  if (scenarios.length === 0)
+    return [`By part: ${parts.join(', ')}.`, `Total: ${total}.`, ...findings];
   const killsAll =
     scenarios.every(({ kills }) => kills.length > 0) && survivors.length + mismatches.length === 0;
   return [

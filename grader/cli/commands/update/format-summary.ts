@@ -62,6 +62,14 @@ function formatCounts(steps: readonly UpdateStep[]): string {
   return `${replaced} replaced, ${added} added, ${removed} removed.`;
 }
 
+/** An instructor's edit in the handout itself gets a line from `formatInstructorEdit` instead. */
+const isChangedAssignment = (step: UpdateStep): boolean =>
+  /^labs\/lab[^/]+\/README\.md$/.test(step.file) &&
+  step.action === 'update' &&
+  step.diskState !== 'missing' &&
+  step.after !== undefined &&
+  !step.isFromInstructor;
+
 const findLabFolder = ({ file }: UpdateStep): string => file.split('/').slice(0, 2).join('/');
 
 /**
@@ -96,6 +104,7 @@ export function formatSummary(
     ...steps.flatMap((step) => formatInstructorEdit(step, copiesDir)),
     // Only a workspace that `init` created has this file. A clone of the course doesn't.
     ...(pathExists(RECORD_FILE) ? steps.flatMap(formatRemovals) : []),
+    ...steps.filter(isChangedAssignment).map(({ file }) => `Changed assignment: ${file}`),
     before === after
       ? `Updated within version ${after}: ${formatCounts(steps)}`
       : `Updated from ${before} to ${after}: ${formatCounts(steps)}`,
@@ -104,6 +113,6 @@ export function formatSummary(
       .map((folder) => `New lab: ${folder}/README.md`),
     canChangeScores || labsAtRisk.length > 0
       ? 'Scores can change: the tests, or the code that runs them, are different. Grade again.'
-      : 'Scores do not change: the tests, and the code that runs them, are the same.',
+      : 'Scores do not change: the labs that you already had are graded as before.',
   ];
 }

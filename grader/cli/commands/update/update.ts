@@ -27,6 +27,7 @@ import {
   START_FILE,
   type CourseUpdate,
 } from './course-update.ts';
+import { describeChoices } from './describe-choices.ts';
 import { fetchCourse } from './fetch-course.ts';
 import { planUpdate, type UpdateStep } from './plan-update.ts';
 import { saveCopies, openScratchFolder, prepareUpdate } from './prepare-update.ts';
@@ -114,8 +115,9 @@ async function updateFolder(root: string, source: string | undefined, mayOverwri
   const scratch = openScratchFolder(root);
   try {
     const update = await compareWithSource(root, source, scratch);
+    const before = readWorkspaceRecord(root);
     const lines = prepare(root, scratch, update, mayOverwrite);
-    if (lines) return [...lines, ...finish(root)];
+    if (lines) return [...lines, ...finish(root), ...describeChoices(root, before)];
     return [`${update.source} has nothing newer.`, ...hintAtOwnRepository(update.source)];
   } finally {
     fs.rmSync(scratch, { recursive: true, force: true });

@@ -69,6 +69,18 @@ test.each<[string, (handout: Folder) => string | Promise<string>]>([
   expect((await student.update(source)).out).toMatch(/has nothing newer\.$/);
 });
 
+test('names a changed assignment, a suite that is gone, and solutions that are new', async () => {
+  const page = 'labs/lab1-rpc/README.md';
+  const handout = await createHandout('1.1.0', { [page]: 'Due on the 7th.' });
+  const record = JSON.parse(handout.read(RECORD_FILE));
+  const choices = { suites: ['points'], hasSolutions: false };
+  handout.write({ [RECORD_FILE]: JSON.stringify({ ...record, choices }) });
+  const next = await createHandout('1.1.0', { [page]: 'Due on the 14th.' });
+  const { out } = await handout.update(next.top);
+  expect(out).toContain(`Changed assignment: ${page}`);
+  expect(out).toMatch(/The suite points no longer applies.*\nThe solutions are now included/);
+});
+
 test('merges an update into a clone of a handout, even one with extra pages', async () => {
   const handout = (await createHandout('1.1.0')).commit({ 'syllabus.md': 'first' });
   const student = handout.clone().commit(WORK);
@@ -160,7 +172,7 @@ test("applies an instructor's weekly edits and keeps the student's", async () =>
     Your instructor has changed ERRATA.md. The previous version:
       .grades/updates/TIME/yours/ERRATA.md
     Updated within version 1.1.0: 2 files replaced, 1 added, 0 removed.
-    Scores do not change: the tests, and the code that runs them, are the same."
+    Scores do not change: the labs that you already had are graded as before."
   `);
   expect(student.readAll()).toMatchObject({ ...edits, ...WORK, 'plan.md': 'mine\n' });
   expect([student.read(OPEN_TEST), student.read('.DS_Store')]).toEqual(['test\n', undefined]);
