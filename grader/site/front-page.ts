@@ -27,12 +27,14 @@ function chooseCallToAction({ labs, current }: Progress, pages: readonly SitePag
   if (current && open) {
     const { id } = open.lab;
     const step = findStepToShow(open.status);
+    const part = open.status.partToCheck?.id;
+    const command = `npm run grade ${id}${(part ?? step).toLowerCase()}`;
     // This student works in local files, so link to the assignment instead of the editor.
     const withoutEditors = pages.filter(({ kind }) => kind !== 'editor');
     return {
       href: findStepUrl(withoutEditors, id, step),
       text: `Continue with Lab ${id.slice(3)}, step ${step}`,
-      remark: html`<code>npm run grade ${id}${step.toLowerCase()}</code> grades this step.`,
+      remark: html`<code>${command}</code> grades ${part ? 'its whole part' : 'this step'}.`,
     };
   }
   if (pages.some(({ kind }) => kind === 'example')) {

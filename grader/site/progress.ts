@@ -4,11 +4,16 @@ import { readClaimRecord } from '../engine/saved/claim-record.ts';
 import { isInStudentCopy } from '../engine/install/handout.ts';
 import { findCurrentLab, readBestScore, readLastReport } from '../engine/saved/grade-reports.ts';
 import { countLatestPoints, readScenarioRecord } from '../engine/saved/scenario-record.ts';
-import { findOutdatedParts } from '../engine/saved/pass-record.ts';
+import {
+  findOutdatedFailures,
+  readPassHashes,
+  findOutdatedParts,
+} from '../engine/saved/pass-record.ts';
 import { readStepRecord } from '../engine/saved/step-record.ts';
 import type { CourseState } from '../formats/text/progress-lines.ts';
 import { ASSIGNED_LABS, type Lab, type Part } from '../labs/index.ts';
 import type { SitePage } from './course.ts';
+import { listUnprovenParts } from '../engine/grading/pass-history.ts';
 
 export type LabProgress = CourseState & {
   /** False for an elective that the student hasn't started. */
@@ -54,6 +59,8 @@ export function readLabProgress(lab: Lab): LabProgress {
     rows: last,
     record,
     outdatedSteps: findOutdatedParts(lab, record).flatMap(({ steps }) => steps.map(({ id }) => id)),
+    outdatedFailures: findOutdatedFailures(lab),
+    unprovenParts: listUnprovenParts(lab, readPassHashes(lab)),
     verdicts: new Map([...latest].map(([id, { verdict }]) => [id, verdict])),
     claims: readClaimRecord(lab),
   });

@@ -1,12 +1,24 @@
-import { readProgress } from '../../site/progress.ts';
+import { readProgress, type LabProgress } from '../../site/progress.ts';
 import { progressLines } from '../../formats/text/progress-lines.ts';
 import { detectStyle } from '../../formats/text/terminal-style.ts';
 import { createPrinter } from '../terminal/printer.ts';
+import { isEditedPart } from '../../engine/programs/untouched-lab.ts';
+import { studentEntry } from '../../engine/paths.ts';
+import { readSavedReport } from '../../engine/saved/grade-reports.ts';
+
+/** Git ignores `.grades`, so a second computer gets the student's code without its results. */
+const lacksResults = ({ lab, points, status }: LabProgress): boolean =>
+  points === 0 &&
+  status.startedParts.length === 0 &&
+  !readSavedReport(lab) &&
+  lab.parts.some((part) => isEditedPart(lab, part, studentEntry(lab), { missing: [] }));
 
 /** `npm run progress` summarizes the saved results without running any scenarios. */
 export function progressCommand(): Promise<number> {
   const { labs, current } = readProgress();
-  const taken = labs.filter(({ isTaken }) => isTaken);
+  const taken = labs
+    .map((progress) => ({ ...progress, lacksResults: lacksResults(progress) }))
+    .filter((progress) => progress.isTaken || progress.lacksResults);
   const style = detectStyle();
   createPrinter(style)(...progressLines(taken, current?.lab, style));
   return Promise.resolve(0);

@@ -19,9 +19,10 @@ export type StepStatus = Step & {
   readonly part: Part;
   /**
    * The step's state across all grading runs. It's `outdated` if it passed only with older code,
-   * and `broken` if it once passed but has failed since.
+   * and `broken` if it once passed but has failed since. A broken step becomes `edited` when the
+   * code changes, since the edit may have fixed it.
    */
-  readonly state: 'complete' | 'outdated' | 'broken' | 'incomplete';
+  readonly state: 'complete' | 'outdated' | 'broken' | 'edited' | 'incomplete';
   /** The step's result in the last grading run, or undefined if that run skipped the step. */
   readonly lastResult: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
   /** Faults that this step tests but that are missing from the program's `survives` list. */
@@ -36,12 +37,19 @@ export type LabStatus = {
   readonly requiredParts: readonly Part[];
   /** The step to work on, or undefined if all required steps have passed. Outdated passes count. */
   readonly next: StepStatus | undefined;
+  /** The parts whose steps have all passed, but not with the same code. */
+  readonly uncheckedParts: readonly Part[];
+  /** The unchecked part that the student has just worked on. Grading it comes before `next`. */
+  readonly partToCheck: Part | undefined;
   /** Whether the current code has passed every required step. */
   readonly isComplete: boolean;
 };
 
 export const hasPassed = ({ state }: StepStatus): boolean =>
   state === 'complete' || state === 'outdated';
+
+export const hasFailedSincePassing = ({ state }: StepStatus): boolean =>
+  state === 'broken' || state === 'edited';
 
 /**
  * Returns the kinds of fault that this step tests, but that the program didn't claim to survive
@@ -87,7 +95,8 @@ function computeStepStatus(
   const passState = outdatedSteps?.includes(step.id) ? 'outdated' : 'complete';
   const hasRegressed =
     recorded !== undefined && (lastResult === 'failure' || notPassed.length === 0);
-  const failState = hasRegressed ? 'broken' : 'incomplete';
+  const regressedState = history.outdatedFailures?.includes(step.id) ? 'edited' : 'broken';
+  const failState = hasRegressed ? regressedState : 'incomplete';
   const state = recorded === 'complete' && notPassed.length === 0 ? passState : failState;
   return { ...step, part, state, lastResult, unclaimed };
 }
@@ -125,13 +134,13 @@ function chooseNext(
   const firstGraded = steps.find(({ lastResult }) => lastResult);
   const firstGradedId = firstGraded?.id ?? '';
   const priority = (step: StepStatus): number => {
-    const { id, part, state, lastResult, claims = [] } = step;
+    const { id, part, lastResult, claims = [] } = step;
     if (lastResult === 'failure') return 0;
     if (lastResult === 'todo') return part.independent ? 1 : 0;
     if (lastResult === 'unclaimed') return 4;
     const isClaimed = claims.every((fault) => history.claims?.get(`${part.id} ${fault}`));
     const isAtOrAfterGraded = part.independent ? part === firstGraded?.part : id >= firstGradedId;
-    return (isClaimed ? 2 : 5) + (state === 'broken' || isAtOrAfterGraded ? 0 : 1);
+    return (isClaimed ? 2 : 5) + (hasFailedSincePassing(step) || isAtOrAfterGraded ? 0 : 1);
   };
   const remaining = steps.filter((step) => parts.includes(step.part) && !hasPassed(step));
   const [next] = remaining.toSorted((a, b) => priority(a) - priority(b));
@@ -158,12 +167,22 @@ export function computeLabStatus(history: GradingHistory): LabStatus {
   const requiredParts = listRequiredParts(history, startedParts, graded);
   // If the student graded only a challenge, show their progress in that challenge.
   const isInChallenge =
-    graded.every(({ challenge }) => challenge) && rows.some(({ verdict }) => verdict !== 'pass');
+    graded.every(({ challenge }) => challenge) &&
+    steps.some((step) => graded.includes(step.part) && !hasPassed(step));
   const next = chooseNext(history, steps, isInChallenge ? graded : requiredParts);
   const isComplete = steps.every(
     ({ part, state }) => !requiredParts.includes(part) || state === 'complete',
   );
-  return { steps, startedParts, requiredParts, next, isComplete };
+  const uncheckedParts = lab.parts.filter(
+    (part) =>
+      history.unprovenParts?.includes(part.id) &&
+      steps.every((step) => step.part !== part || hasPassed(step)),
+  );
+  const recentParts = graded.length > 0 ? graded : [steps.findLast(hasPassed)?.part];
+  const partToCheck = next?.lastResult
+    ? undefined
+    : uncheckedParts.find((part) => recentParts.includes(part));
+  return { steps, startedParts, requiredParts, next, uncheckedParts, partToCheck, isComplete };
 }
 
 /**
@@ -171,7 +190,8 @@ export function computeLabStatus(history: GradingHistory): LabStatus {
  * and the current code passes a later step.
  */
 export function mayOnlyNeedRegrading({ next, steps, startedParts }: LabStatus): boolean {
-  if (!next || next.lastResult || next.unclaimed || !startedParts.includes(next.part)) return false;
+  if (!next || next.state === 'broken') return false;
+  if (next.lastResult || next.unclaimed || !startedParts.includes(next.part)) return false;
   return steps.some(
     ({ id, part, state }) =>
       id > next.id && state === 'complete' && (!part.independent || part === next.part),
@@ -184,12 +204,15 @@ export function findUnfinishedLab<T extends { readonly status: LabStatus }>(
   current: T | undefined,
 ): T | undefined {
   const start = current ? Math.max(0, labs.indexOf(current)) : 0;
-  return [...labs.slice(start), ...labs].find(({ status }) => status.next || !status.isComplete);
+  return [...labs.slice(start), ...labs].find(
+    ({ status }) => status.next || status.partToCheck || !status.isComplete,
+  );
 }
 
 /**
- * Picks the step to show when a lab is opened. This is the student's next step or, if there is
- * none, the first step that passed only with older code.
+ * Picks the step to show when a lab is opened: the last step of a part that needs checking, or else
+ * the student's next step, or else the first step that passed only with older code.
  */
-export const findStepToShow = ({ next, steps }: LabStatus): string =>
-  (next ?? steps.find(({ state }) => state === 'outdated'))?.id ?? 'A1';
+export const findStepToShow = ({ partToCheck, next, steps }: LabStatus): string =>
+  (partToCheck?.steps.at(-1) ?? next ?? steps.find(({ state }) => state === 'outdated'))?.id ??
+  'A1';

@@ -19,6 +19,10 @@ export type GradingHistory = {
   readonly record?: ReadonlyMap<string, 'complete' | 'broken'> | undefined;
   /** The steps in `record` that the current code hasn't passed. */
   readonly outdatedSteps?: readonly string[] | undefined;
+  /** The steps whose latest failure came from code that has changed since. */
+  readonly outdatedFailures?: readonly string[] | undefined;
+  /** The IDs of the parts that have passes, but that no single version of the code has passed. */
+  readonly unprovenParts?: readonly string[] | undefined;
   /** Each scenario's latest verdict from any grading run, by scenario ID. */
   readonly verdicts?: ReadonlyMap<string, string> | undefined;
   /** Maps "PART FAULT" to whether that part's program claims to survive the fault. */

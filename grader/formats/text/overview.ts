@@ -25,10 +25,11 @@ const formatSum = (grades: readonly Grade[]): string => {
 };
 
 /** Formats a part's status, such as "A ✓", "B 12/30" or "C ·". */
-const formatPart = (one: PartScore, parts: readonly PartScore[]): string => {
+const formatPart = (one: PartScore, { parts, omitted }: Grade): string => {
   if (isComplete(one)) return `${one.part.id} ✓`;
   const isUnimplemented = one.rows.every(isNotStarted) || isUnimplementedPart(one, parts);
-  return `${one.part.id} ${isUnimplemented ? '·' : formatScore(one)}`;
+  const hasFirstFailure = omitted?.rows[0]?.part === one.part.id;
+  return `${one.part.id} ${isUnimplemented && !hasFirstFailure ? '·' : formatScore(one)}`;
 };
 
 /** Formats a lab's row, such as "Lab 1  RPC    67/100   A ✓  B ✓  C 12/25  D ·  E ·". */
@@ -37,7 +38,7 @@ export function labLine({ result, isSkeleton }: FinishedGrade, style: TerminalSt
   const name = `Lab ${lab.id.slice(3)}  ${lab.title}`.padEnd(NAME_WIDTH);
   const finished = parts
     .filter(({ part }) => !isUnfinished(part, result))
-    .map((score) => formatPart(score, parts));
+    .map((score) => formatPart(score, result));
   const progress =
     isSkeleton && rows.every(isNotStarted)
       ? 'not started'

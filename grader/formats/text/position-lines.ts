@@ -25,12 +25,9 @@ export function positionLines({ steps, next }: LabStatus, style: TerminalStyle):
  */
 function describeBroken(broken: readonly StepStatus[]): string {
   const graded = broken.filter(({ lastResult }) => lastResult === 'failure');
-  const shown = graded.length > 0 ? graded : broken;
-  const [first, ...others] = shown;
+  const [first, ...others] = graded;
   if (!first) return '';
   const isOne = others.length === 0;
-  const names = isOne ? `${first.id} (${first.title})` : shown.map(({ id }) => id).join(', ');
-  if (graded.length === 0)
-    return `${names} failed when ${isOne ? 'it was' : 'they were'} last graded.`;
+  const names = isOne ? `${first.id} (${first.title})` : graded.map(({ id }) => id).join(', ');
   return `${names} ${isOne ? 'was complete, but is' : 'were complete, but are'} broken now.`;
 }

@@ -9,8 +9,9 @@ import {
   type LabStatus,
 } from '../../engine/grading/lab-status.ts';
 import { STEP_STYLES } from '../editor/text/step-styles.ts';
-import { readHistory, toGradingHistory } from '../editor/work/history.ts';
+import { toPassHashes, readHistory, toGradingHistory } from '../editor/work/history.ts';
 import { KEY_PREFIX } from '../editor/work/safe-storage.ts';
+import { listUnprovenParts } from '../../engine/grading/pass-history.ts';
 
 type Card = { readonly card: HTMLElement; readonly status: LabStatus; readonly isTaken: boolean };
 
@@ -31,7 +32,13 @@ function readCard(card: HTMLElement): Card {
   // The editor stores the list of outdated steps, because computing it requires the current code.
   const outdatedSteps = storage.get(`old:${id}`)?.split(' ') ?? Object.keys(history.steps);
   const lab = JSON.parse(outline) as GradingHistory['lab'] & { readonly elective: boolean };
-  const status = computeLabStatus({ lab, ...toGradingHistory(history), outdatedSteps });
+  const status = computeLabStatus({
+    lab,
+    ...toGradingHistory(history),
+    outdatedSteps,
+    outdatedFailures: outdatedSteps,
+    unprovenParts: listUnprovenParts(lab, toPassHashes(history)),
+  });
   return { card, status, isTaken: !lab.elective || status.startedParts.length > 0 };
 }
 

@@ -42,7 +42,7 @@ export function prepareVersion({ options, suite }: GradeRequest): SaveVersion {
       (hasNoKnownFailure(result, history) && listPassingVersions(lab).length === 0);
     if (codeHash === UNKNOWN_CODE || !isWorthSaving) return [];
     try {
-      savePassingVersion(lab, files);
+      savePassingVersion(lab, files, codeHash);
       return [];
     } catch (error) {
       return [`A copy of your code could not be saved in .grades: ${describeWriteError(error)}.`];

@@ -15,7 +15,8 @@ import { findUsedFiles } from './imports.ts';
 import { readProgramBytes, savePassingVersion } from './passing-versions.ts';
 import type { FilePlan } from './plan-files.ts';
 import { BACKUPS_FOLDER, backUpFiles, replaceFiles } from './replace-files.ts';
-import { recordProgress, saveProgress, type NewProgress } from './reset-progress.ts';
+import { listStepsIn, recordProgress, saveProgress, type NewProgress } from './reset-progress.ts';
+import { hashLabCode } from '../../../engine/saved/pass-record.ts';
 
 export type Replacement = {
   readonly course: CourseTexts;
@@ -47,9 +48,13 @@ function listLostSteps({ course, current, progress }: Replacement, changed: stri
   const version = Math.max(0, ...versions);
   const answered = course.answers.slice(0, version).flatMap(({ steps }) => steps);
   const record = readStepRecord(course.lab.id);
+  const affected = listStepsIn(course.lab, new Set(changed));
   // A backup's files can have any step too, so only the records tell what it lacks.
   const mayHaveCode = (step: string): boolean =>
-    record.has(step) || (!progress.scenarios && (version === Infinity || answered.includes(step)));
+    record.has(step) ||
+    (!progress.scenarios &&
+      affected.includes(step) &&
+      (version === Infinity || answered.includes(step)));
   return progress.replacedSteps.filter((step) => !progress.steps[step] && mayHaveCode(step));
 }
 
@@ -164,7 +169,11 @@ export async function replaceProgram(
     if (isConfirmed) await recordProgress(course.lab, progress);
     // The next experiment starts from this version, even if a newer one has passed.
     if (passing && backup)
-      savePassingVersion(course.lab, readProgramBytes(course.lab, backup.folder));
+      savePassingVersion(
+        course.lab,
+        readProgramBytes(course.lab, backup.folder),
+        hashLabCode(course.lab),
+      );
   } catch (error) {
     print(
       `Your progress could not be updated: ${describeWriteError(error)}.`,

@@ -76,7 +76,7 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
     </div>
     ${renderSteps(lab)}
     <p id="old" hidden>
-      <span id="old-steps"></span> passed before your last edit.
+      Not graded since your last edit: <span id="old-steps"></span>.
       <button type="button" class="inline" id="grade-old">Grade the whole lab</button>
     </p>
     <div class="text" id="step" tabindex="0">

@@ -8,7 +8,7 @@ import {
   type EditorContext,
 } from '../text/commands.ts';
 import { STEP_STYLES } from '../text/step-styles.ts';
-import { listOldSteps } from '../work/passes.ts';
+import { listEditedSteps, listOldFailures, listOldSteps } from '../work/passes.ts';
 import { button, createPiece, find, html, type Act } from './elements.ts';
 import { takeStepSections } from './step-sections.ts';
 import { setStepUrl } from './step-url.ts';
@@ -178,9 +178,12 @@ export class Guide {
   /** Updates each step's and scenario's status indicator from the grading history. */
   showHistory(history: GradeHistory, stamp: string): void {
     const { steps, verdicts, passes } = history;
-    const old = listOldSteps(history, stamp);
+    const edited = listEditedSteps(history, stamp);
+    const old = [...listOldSteps(history, stamp), ...edited];
+    const isFailureOld = listOldFailures(history, stamp).includes(this.step);
     for (const input of find('steps').querySelectorAll('input')) {
-      const state = old.includes(input.value) ? 'outdated' : (steps[input.value] ?? 'incomplete');
+      const oldState = edited.includes(input.value) ? 'edited' : 'outdated';
+      const state = old.includes(input.value) ? oldState : (steps[input.value] ?? 'incomplete');
       const { look, words } = STEP_STYLES[state] ?? STEP_STYLES.incomplete;
       input.className = look;
       input.ariaLabel = `Step ${input.value}${words}`;
@@ -191,7 +194,8 @@ export class Guide {
     for (const code of find('step').querySelectorAll('code')) {
       if (!hasScenario(this.#place.lab, code.textContent)) continue;
       const verdict = verdicts[code.textContent] ?? 'not-started';
-      code.className = verdict === 'pass' ? 'passed' : verdict === 'not-started' ? '' : 'failed';
+      const isUnknown = verdict === 'not-started' || isFailureOld;
+      code.className = verdict === 'pass' ? 'passed' : isUnknown ? '' : 'failed';
       if (verdict === 'pass' && passes?.[code.textContent]?.stamp !== stamp)
         code.classList.add('old');
     }

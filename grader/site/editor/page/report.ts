@@ -117,8 +117,13 @@ function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLE
   ];
 }
 
-/** Creates a button for the next step, if the current step is complete and nothing failed. */
-function createNextButton({ steps, next, failed }: PageResult, guide: Guide): HTMLElement[] {
+/** Creates a button for what comes next, if the current step is complete and nothing failed. */
+function createNextButton(result: PageResult, guide: Guide, act: Act): HTMLElement[] {
+  const { steps, next, partToCheck: part, failed } = result;
+  if (part !== undefined) {
+    const grade = (): void => act({ kind: 'grade', selection: { part } });
+    return [button(`Check all of part ${part}`, grade, { class: 'primary' })];
+  }
   const isDone = steps.some(({ step, done }) => step === guide.step && done);
   if (!isDone || !next || failed.length > 0) return [];
   const text = `Continue to step ${next.id}: ${next.title}`;
@@ -211,7 +216,7 @@ export function showReport(
   );
   const buttons = [
     ...createFailureButtons(result, guide, act),
-    ...createNextButton(result, guide),
+    ...createNextButton(result, guide, act),
     ...createRunButton(result, act),
   ];
   report.replaceChildren(

@@ -1,6 +1,6 @@
 /** The "Earlier versions" dialog, and the diff view that is also used for updated skeletons. */
 import { structuredPatch } from 'diff';
-import type { EditorLab } from '../editor-data.ts';
+import type { EditorLab, Files } from '../editor-data.ts';
 import type { PassingVersion, PassingVersions } from '../work/passing-versions.ts';
 import type { EarlierVersion, Work } from '../work/work.ts';
 import { button, html, openDialog } from './elements.ts';
@@ -28,6 +28,15 @@ export function createDiff(was: string, is: string): HTMLElement {
     .map((line) => html('span', { class: LINE_CLASSES[line.charAt(0)] }, `${line}\n`));
   return html('pre', { tabindex: 0 }, ...(rows ?? [is]));
 }
+
+/** Shows each file that differs, under a heading that ends with its name. */
+export const createDiffs = (from: Files, to: Files, heading: string): HTMLElement[] =>
+  Object.keys({ ...from, ...to })
+    .filter((path) => from[path] !== to[path])
+    .flatMap((path) => [
+      html('h3', {}, `${heading} ${path.slice(5)}`),
+      createDiff(from[path] ?? '', to[path] ?? ''),
+    ]);
 
 const formatTime = (time: number): string =>
   new Date(time).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' });
@@ -82,13 +91,7 @@ function createPassingVersion(
     item.remove();
   };
   const fill = (): void => {
-    const now = work.readLab(lab);
-    const changes = Object.keys({ ...now, ...version.files })
-      .filter((path) => now[path] !== version.files[path])
-      .flatMap((path) => [
-        html('h3', {}, `What restoring would change in ${path.slice(5)}`),
-        createDiff(now[path] ?? '', version.files[path] ?? ''),
-      ]);
+    const changes = createDiffs(work.readLab(lab), version.files, 'What restoring would change in');
     item.append(
       ...(changes.length > 0
         ? [...changes, guardButton(button('Restore these files', restore)), ' ']

@@ -5,5 +5,6 @@ export const STEP_STYLES = {
   complete: { look: 'complete', words: ', complete' },
   outdated: { look: 'complete old', words: ', passed, but not graded since your edit' },
   broken: { look: 'broken', words: ', passed earlier but now fails' },
+  edited: { look: 'open', words: ', not graded since your edit' },
   incomplete: { look: 'open', words: '' },
 } as const;

@@ -17,7 +17,10 @@ export function readHistory(
     const hasLists =
       Object.values(passes).every(({ costs }) => Array.isArray(costs)) &&
       rows.every((row) => Array.isArray(row.steps));
-    if (hasLists && [steps, verdicts, stepStamps].every(isRecordOfTexts))
+    if (
+      hasLists &&
+      [steps, verdicts, stepStamps, history.failureStamps ?? {}].every(isRecordOfTexts)
+    )
       return { ...history, verdicts };
   } catch {
     // The lab hasn't been graded yet, or its history is corrupt.
@@ -36,3 +39,6 @@ export const toGradingHistory = ({
   verdicts: new Map(Object.entries(verdicts)),
   claims: new Map(Object.entries(claims ?? {})),
 });
+
+export const toPassHashes = ({ passes = {} }: GradeHistory): ReadonlyMap<string, string> =>
+  new Map(Object.entries(passes).map(([id, { stamp }]) => [id, stamp]));

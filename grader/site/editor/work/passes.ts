@@ -26,6 +26,14 @@ export function hashProgramFiles(files: Files, labs: readonly EditorLab[]): stri
 export const listOldSteps = ({ steps, stepStamps }: GradeHistory, stamp: string): string[] =>
   Object.keys(steps).filter((step) => steps[step] === 'complete' && stepStamps?.[step] !== stamp);
 
+/** Lists the steps whose latest failure didn't come from the code whose hash is `stamp`. */
+export const listOldFailures = ({ failureStamps = {} }: GradeHistory, stamp: string): string[] =>
+  Object.keys(failureStamps).filter((step) => failureStamps[step] !== stamp);
+
+/** Lists the completed steps that have failed since, but with other code. */
+export const listEditedSteps = (history: GradeHistory, stamp: string): string[] =>
+  listOldFailures(history, stamp).filter((step) => history.steps[step] === 'broken');
+
 type Part = EditorLab['parts'][number];
 
 /** Whether the code with hash `stamp` has passed all of a part's scenarios. */

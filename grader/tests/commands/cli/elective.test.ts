@@ -35,9 +35,10 @@ test("a started elective is listed and suggested, but doesn't change the total",
   course.change(manifest, "'6e-fast'", '');
   course.change(`${LAB}/gossip.ts`, 'token === null ||', 'true ||');
   const all = await run('grade --jobs 1');
-  expect(all).toMatch(/^Lab 6 .* A ✓ {2}B ✓ {2}C /m);
+  expect(all).toMatch(/^Lab 6 .* A ✓ {2}B ✓ {2}C 0\//m);
   expect(all).toMatch(new RegExp(`^Total +0/${TOTAL} +\\+\\d+/\\d+ elective$`, 'm'));
-  expect(all).toContain('Next: npm run grade lab6c');
+  expect(all).toMatch(/npm run grade lab6c1\n.* the first failure is in 6c-/);
+  expect(all).not.toContain('Part D is complete');
   expect(await run('progress')).toMatch(/^Lab 6 [^]*^Next: step \w+ .* of Lab 6/m);
 });
 

@@ -15,6 +15,11 @@ beforeAll(async () => {
 });
 afterAll(() => void vi.unstubAllEnvs());
 
+test('without saved results, progress says that grading restores them', async () => {
+  const { out } = await course.run(['progress']);
+  expect(out.match(/(?<=restores any progress:\s+npm run grade )\w+/g)).toEqual(['lab1']);
+});
+
 test('a finished step leads the report, and the saved report still has the failures', async () => {
   const { code, out } = await course.run(['grade', 'lab1a']);
   expect(out.split('\n').slice(2, 8)).toEqual([
@@ -27,6 +32,7 @@ test('a finished step leads the report, and the saved report still has the failu
   ]);
   expect(out).not.toContain('✗');
   expect(code).toBe(1);
+  expect((await course.run(['progress'])).out).not.toContain('restores');
   const { failures, scenarios } = readReport();
   expect(failures[0]).toEqual({ scenario: '1a-no-reply', step: 'A2' });
   expect(scenarios.filter(({ verdict }) => verdict === 'not-started')).toEqual([]);
@@ -36,11 +42,20 @@ test('a finished step leads the report, and the saved report still has the failu
 test('tidying up changes nothing, and the hints are about the step', async () => {
   course.write(CLIENT, course.read(CLIENT).replaceAll('clientId', 'myName'));
   expect((await course.run(['grade', 'lab1a'])).out).toContain('✓ Step A1 passes');
-  expect((await course.run(['hint'])).out).toMatch(/^Hint 1 of \d about step A2/);
+  expect((await course.run(['hint'])).out).toMatch(
+    /^So far, step A2 passes 0 of [^]*1a-no-reply[^]*\nHint 1 of \d about step A2/,
+  );
 });
 
 test('work on the next step gets the full report, even if its TODO stays', async () => {
   const early = "void env.sleep(3000).then(() => end(id, { status: 'unknown' }));";
   course.change(CLIENT, 'return call.promise', `${early} $&`);
   expect((await course.run(['grade', 'lab1a'])).out).toMatch(/\n\n✗ \S+ \(A2\)[^]*npm run replay/);
+});
+
+test('a reset names only the steps in the files that it changes', async () => {
+  course.change('labs/lab2-mapreduce/tasks.ts', /$/, 'export const mine = 1;');
+  expect((await course.run(['reset', 'lab2'])).out).toContain('on steps A1 and A2.');
+  await course.run(['reset', 'lab2b1', '--answer', '--yes']);
+  expect((await course.run(['reset', 'lab2c'])).out).toContain('on steps A3 and B1.');
 });

@@ -94,6 +94,18 @@ test('when the watched step passes, an earlier one is checked again', async () =
   expect(await readProgress()).not.toContain('since your last edit');
 });
 
+test("after a part's last step, the recheck ends the part", async () => {
+  await course.run(['grade', 'lab1c1+lab1c2', '--jobs', '1']);
+  course.change(CLIENT, /$/, '// An edit for the last step.\n');
+  const watching = course.start(['grade', 'lab1c3', '--watch', '--jobs', '1']);
+  const out = await waitFor(watching, 'Next: step');
+  watching.stdin?.write('q');
+  await once(watching, 'close');
+  expect(out).toMatch(
+    /check all of part C[^]*checked again, and passed.\nPart C is complete.\n.*1\.4/,
+  );
+});
+
 test("watch mode runs a suite's scenarios without revealing hidden ones", async () => {
   writeStandaloneSuite(findLab('lab1'), course.path('suite'));
   course.change('suite/lab.ts', /shows: '\w+'/, "shows: 'nothing'");

@@ -189,7 +189,7 @@ test("a previously broken step isn't called broken unless it was regraded", () =
   const record = new Map(steps.map((id) => [id, id === 'C1' ? 'broken' : 'complete'] as const));
   expect(nextStepLines({ ...grade, result, record }, style)).toEqual([
     expect.stringMatching(/^C1 \(.*\) failed when it was last graded\.$/),
-    'A later step passes, so it may only need regrading: npm run grade lab1c1',
+    'To grade it: npm run grade lab1c1',
   ]);
 });
 

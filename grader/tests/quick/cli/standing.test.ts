@@ -105,7 +105,7 @@ async function gradeInOrder(grades: readonly Graded[]) {
       style,
     );
     const context = { kit, suite, asked: 0, target, isSkeleton: false };
-    const runs = { faults: new Map(), passingRuns: new Map() };
+    const runs = { faults: new Map(suite.map(({ id }) => [id, {}])), passingRuns: new Map() };
     page = createPageResult(
       result,
       { ...context, ...runs },
@@ -156,6 +156,7 @@ test.each<[state: string, next: string, ...grades: Graded[]]>([
     ['lab1', { D: 'not-started', E: 'fail' }],
   ],
   ['only a challenge is graded', 'E1', ['lab1a'], ['lab1e', { E: 'fail' }]],
+  ['a step of a challenge has passed', 'E2', ['lab1a'], ['lab1e1']],
   ['only part C is edited', 'C1', ['lab7', { ...ONLY_C, C: 'not-started' }]],
   [
     'a failure follows an unclaimed step',
@@ -192,4 +193,49 @@ test.each<[state: string, isSuggested: boolean, ...grades: Graded[]]>([
   const command = /may only need regrading: (.*)/.exec(said.join('\n'))?.[1];
   expect(command).toBe(isSuggested ? 'npm run grade lab1a2' : undefined);
   expect(summary.includes('may only need regrading')).toBe(isSuggested);
+});
+
+const gradeSteps = (part: string, count: number, code?: Graded[2]): Graded[] =>
+  Array.from({ length: count }, (_, index) => [`${part}${index + 1}`, {}, code]);
+
+/** Returns what `grade`, the editor, `progress` and `hint` say. */
+async function listAdvice(...grades: Graded[]): Promise<string[]> {
+  const { said, page, summary } = await gradeInOrder(grades);
+  const report = page.lines.flat().map(({ text }) => text);
+  return [said, report, [summary], findTopic(undefined).opening].map((lines) => lines.join(' '));
+}
+
+test.each([
+  ['lab1a', 5],
+  ['lab1e', 3],
+  ['lab7c', 7],
+])('after the last step of %s, the next command grades the part', async (part, count) => {
+  for (const advice of await listAdvice(...gradeSteps(part, count - 1, 'earlier code'), [
+    part + count,
+  ])) {
+    expect(advice).toMatch(new RegExp(`To grade it: npm run grade ${part}\\b`));
+    expect(advice).not.toMatch(/is complete|[A-E] ✓/);
+  }
+});
+
+test('a part ends at once if the same code has passed each of its steps', async () => {
+  const [grade, editor, ...others] = await listAdvice(...gradeSteps('lab1a', 5));
+  for (const advice of [grade, editor])
+    expect(advice).toMatch(/Part A is complete.*question 1\.1.*Next: step B1/);
+  for (const advice of others) expect(advice).toContain('npm run grade lab1b1');
+});
+
+test("starting on the next part doesn't send the student back", async () => {
+  const [, , ...others] = await listAdvice(['lab1a', {}, 'earlier code']);
+  for (const advice of others) expect(advice).toContain('npm run grade lab1b1');
+});
+
+test.each([
+  ['is out of date after an edit', 'earlier code', false],
+  ['counts until the next edit', undefined, true],
+])('a failure %s', async (_, code, isReported) => {
+  const advice = await listAdvice(['lab1a'], ['lab1a2', { A2: 'fail' }, code], ['lab1a1']);
+  for (const text of advice.slice(0, 3))
+    expect(/failed|broken|✗/.test(text), text).toBe(isReported);
+  for (const text of advice) expect(text).toContain('npm run grade lab1a2');
 });
