@@ -8,10 +8,11 @@ import {
   type EditorContext,
 } from '../text/commands.ts';
 import { STEP_STYLES } from '../text/step-styles.ts';
-import { listEditedSteps, listOldFailures, listOldSteps } from '../work/passes.ts';
+import { listEditedSteps, listOldSteps } from '../work/passes.ts';
 import { button, createPiece, find, html, type Act } from './elements.ts';
 import { takeStepSections } from './step-sections.ts';
 import { setStepUrl } from './step-url.ts';
+import { listOldFailures } from '../work/history.ts';
 
 type Tab = 'step' | 'lab' | 'rules' | 'run' | 'board';
 /** Only some labs have a board. */

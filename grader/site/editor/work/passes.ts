@@ -3,6 +3,7 @@ import { hashText } from '../../../../labs/harness/data/random.ts';
 import type { EditorLab, Files } from '../editor-data.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
 import { folderOf, type Work } from './work.ts';
+import { listOldFailures } from './history.ts';
 
 /** Reads the student's files for this lab and for any dependencies that they have started. */
 export function readProgram(work: Work, lab: EditorLab, labs: readonly EditorLab[]): Files {
@@ -25,10 +26,6 @@ export function hashProgramFiles(files: Files, labs: readonly EditorLab[]): stri
 /** Lists the completed steps that haven't passed with the code whose hash is `stamp`. */
 export const listOldSteps = ({ steps, stepStamps }: GradeHistory, stamp: string): string[] =>
   Object.keys(steps).filter((step) => steps[step] === 'complete' && stepStamps?.[step] !== stamp);
-
-/** Lists the steps whose latest failure didn't come from the code whose hash is `stamp`. */
-export const listOldFailures = ({ failureStamps = {} }: GradeHistory, stamp: string): string[] =>
-  Object.keys(failureStamps).filter((step) => failureStamps[step] !== stamp);
 
 /** Lists the completed steps that have failed since, but with other code. */
 export const listEditedSteps = (history: GradeHistory, stamp: string): string[] =>

@@ -4,7 +4,7 @@ import { findLab } from '../../../../labs/run-scenario.ts';
 import { Student } from './student.ts';
 import { createWorkspace } from './workspace.ts';
 
-test('a student who writes two steps at once, and later breaks one, finishes the part', async () => {
+test('a student who writes two steps at once and later breaks one finishes the part', async () => {
   const lab = findLab('lab2');
   const student = new Student(lab, await createWorkspace(), {
     early: ['A2'],

@@ -1,4 +1,5 @@
 /** A simulated student, who writes the worked answers and runs the commands that we print. */
+/* oxlint-disable vitest/no-standalone-expect -- tests call these methods */
 import { expect, onTestFailed } from 'vitest';
 import { buildProgramAfter } from '../../../../engine/answers/answers.ts';
 import { hasFailed } from '../../../../engine/grading/part-state.ts';
