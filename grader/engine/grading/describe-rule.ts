@@ -17,5 +17,6 @@ export function describeWhereChecked(rule: Rule, lab: Lab): string {
   if (!part) return scope;
   const step = part.steps.find(({ id }) => id === firstStep);
   const start = step ? `step ${step.id} (${step.title})` : `part ${part.id} (${part.title})`;
-  return `${scope}, from ${start} on`;
+  const shared = firstStep > 'A1' ? ', even if an earlier step shares the scenario' : '';
+  return `${scope}, from ${start} on${shared}`;
 }

@@ -60,7 +60,8 @@ export class LastReport {
     const hasPassed = grade.rows.every(isPassed);
     if (last && request.isRecheck && hasPassed) {
       const updated = { ...last.request, history: result.history };
-      return createPageResult(last.grade, last.context, updated, last.request.history);
+      const rechecked = { ...last.context, hasRechecked: true };
+      return createPageResult(last.grade, rechecked, updated, last.request.history);
     }
     // A passing run that is recorded for the viewer doesn't replace the report.
     if (!(request.recordsPasses && hasPassed)) this.#last = { grade, context, request };
