@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { LABS } from '../../../labs/index.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
+import { typeCommand } from '../../support/releases/recording.ts';
 import { readSampleFile } from '../../support/sample-program.ts';
 
 const LAB = 'labs/lab6-gossip';
@@ -34,7 +35,8 @@ test("a started elective is listed and suggested, but doesn't change the total",
   course.change(manifest, /scenarios: \['6d-few-bytes'[^\]]*\]/, "scenarios: ['6d-few-bytes']");
   course.change(manifest, "'6e-fast'", '');
   course.change(`${LAB}/gossip.ts`, 'token === null ||', 'true ||');
-  const all = await run('grade --jobs 1');
+  // This is a practice run even in CI, where `run` would make an official one.
+  const { stdout: all } = await typeCommand(course.folder, 'grade --jobs 1');
   expect(all).toMatch(/^Lab 6 .* A ✓ {2}B ✓ {2}C 0\//m);
   expect(all).toMatch(new RegExp(`^Total +0/${TOTAL} +\\+\\d+/\\d+ elective$`, 'm'));
   expect(all).toMatch(/npm run grade lab6c1\n.* the first failure is in 6c-/);
