@@ -6,10 +6,10 @@ import type { MutantDeclaration } from '../../kit/mutant.ts';
 
 export * from '../../kit/mutant.ts';
 
-/** @deprecated */
+/** @deprecated Use `MutantDeclaration`. */
 export type Mutant = Omit<MutantDeclaration, 'mistake'> & { readonly what: string };
 
-/** @deprecated */
+/** @deprecated Use `defineMutant`. */
 export const mutant = (declared: Mutant): Mutant & MutantDeclaration => ({
   ...declared,
   mistake: declared.what,

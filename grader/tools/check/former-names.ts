@@ -6,8 +6,6 @@ import type { FileTree } from './tree.ts';
 const FORMER_NAMES = ['grader/labs/former-names/', 'labs/harness/former-names.ts'];
 const definesFormerNames = (file: string): boolean =>
   FORMER_NAMES.some((one) => file.startsWith(one));
-/** In files that students import by path, this heading precedes the deprecated aliases. */
-const HEADING = '// Former names,';
 const ADVICE =
   'is a former name, kept for code of earlier releases. ' +
   `Today's is in ${FORMER_NAMES.join(' or ')}.`;
@@ -31,7 +29,6 @@ export async function findFormerNamesInCode(
       if (!reportsDeprecated || !isOurs(file) || definesFormerNames(file)) return [];
       if (!relatedInformation.every((mark) => isOurs(toFile(mark.fileName)))) return [];
       const text = tree.read(file);
-      if (text.slice(0, pos).includes(HEADING)) return [];
       return [{ file, line: lineAt(text, pos), text: `"${text.slice(pos, end)}" ${ADVICE}` }];
     });
   } finally {
@@ -40,9 +37,9 @@ export async function findFormerNamesInCode(
 }
 
 const STORY_TABLE = /^const (?:\w+_STORY|NEMESIS|WORLD) = \{[^}]*\}/gm;
-const MEMBER = /@deprecated \*\/ (\w+): '/g;
+const MEMBER = /@deprecated[^*]*\*\/\s*(\w+): '/g;
 const EXPORT =
-  /@deprecated\s*\*\/\s*(?:(?:type )?\w+ as |export (?:async )?(?:const|function|type) )(\w+)/g;
+  /@deprecated[^*]*\*\/\s*(?:(?:type )?\w+ as |export (?:async )?(?:const|function|type) )(\w+)/g;
 /** These names are deprecated in one story class, but are regular members in later labs. */
 const MEMBERS_IN_USE = new Set(['add', 'append', 'settle']);
 
@@ -73,8 +70,23 @@ export function findFormerNamesInPages({ files, read }: FileTree): Problem[] {
     );
 }
 
-/** Checks that our own code and documentation don't use deprecated aliases. */
+const BARE_TAG = /(?<=\s|\*)@deprecated\b(?! Use `[\w.]+`)/g;
+
+/** Finds the tags that don't name a replacement, which an editor would show in its hint. */
+export const findTagsWithoutReplacement = ({ files, read }: FileTree): Problem[] =>
+  files
+    .filter((file) => /\.m?[jt]s$/.test(file) && !file.endsWith('.test.ts'))
+    .flatMap((file) =>
+      [...read(file).matchAll(BARE_TAG)].map(({ index, input }) => ({
+        file,
+        line: lineAt(input, index),
+        text: "doesn't name the replacement. Write: @deprecated Use `newName`.",
+      })),
+    );
+
+/** Checks that deprecated aliases name their replacements, and that we don't use them ourselves. */
 export const checkFormerNames = async (root: string, tree: FileTree): Promise<Problem[]> => [
   ...(await findFormerNamesInCode(root, tree, 'grader/tools/check/tsconfig.all.json')),
   ...findFormerNamesInPages(tree),
+  ...findTagsWithoutReplacement(tree),
 ];

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import {
   findFormerNamesInCode,
   findFormerNamesInPages,
+  findTagsWithoutReplacement,
 } from '../../../../tools/check/former-names.ts';
 import { readTree } from '../../../../tools/check/tree.ts';
 import { ROOT } from '../../../../engine/paths.ts';
@@ -12,16 +13,15 @@ import { createTestFolder } from '../../../support/temp-folder.ts';
 const named = ({ file, line, text }: { file: string; line?: number; text: string }) =>
   `${file}:${line} ${text.split(' ')[0]}`;
 
-test('finds uses of deprecated exports and methods, except where they are defined', async () => {
+test('finds uses of deprecated exports and methods', async () => {
   const root = createTestFolder('former-');
   const files = {
     'tsconfig.json': '{ "compilerOptions": { "types": [], "lib": ["es2023"] } }',
     'old.ts': `export const drop = () => {};
-// Former names, for old code.
 /** @deprecated */
 export const lose = drop;
 export const nemesis = {
-  /** @deprecated */ rest: lose,
+  /** @deprecated */ rest: drop,
 };`,
     'ours.ts': `import { drop, lose, nemesis } from './old';
 drop(); 'text'.substr(1); // ${'é'.repeat(20)}
@@ -42,4 +42,14 @@ test('finds deprecated aliases in Markdown', () => {
     write,
   });
   expect(found.map(named)).toEqual(['page.md:1 "lose"', 'page.md:2 "tell"']);
+});
+
+test('finds the deprecation tags that name no replacement', () => {
+  const lines = [
+    '/** @deprecated Use `drop`. */',
+    '/** @deprecated */',
+    '/** Loses a message. @deprecated Since 1.0. */',
+  ];
+  const tree = { files: ['old.ts'], read: () => lines.join('\n'), write: () => {} };
+  expect(findTagsWithoutReplacement(tree).map(({ line }) => line)).toEqual([2, 3]);
 });
