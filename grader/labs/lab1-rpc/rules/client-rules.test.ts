@@ -245,3 +245,24 @@ describe('many clients retrying at once', () => {
     ).toEqual([]);
   });
 });
+
+describe.each([false, true])('a report, when the client has restarted: %s', (hasRestarted) => {
+  test('cites the deadline of another call only if its timer could still fire', () => {
+    const run = new HandWrittenBankRun().call('c1', 'm1', { within: 1000 });
+    if (hasRestarted) run.crash('c1').start('c1');
+    run.call('c1', 'm2').at(1000).returnOutcome('m2', unknown);
+    expect(run.brokenRules).toEqual(['honest-outcome']);
+    const rows = run.violations[0]?.proof ?? [];
+    expect(rows.some(({ text }) => text.includes('a different call'))).toBe(!hasRestarted);
+  });
+
+  test("cites another call's reply only if the client could still have it", () => {
+    const run = new HandWrittenBankRun().call('c1', 'm1');
+    const value = run.answerCall('m1');
+    if (hasRestarted) run.crash('c1').start('c1');
+    run.call('c1', 'm2').returnOutcome('m2', okOutcome(value));
+    expect(run.brokenRules).toEqual(['own-reply']);
+    const rows = run.violations[0]?.proof ?? [];
+    expect(rows.some(({ text }) => text.includes('reply to deposit m1'))).toBe(!hasRestarted);
+  });
+});

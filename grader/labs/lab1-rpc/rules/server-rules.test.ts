@@ -318,3 +318,10 @@ describe('bounds-server-memory', () => {
     expect([store(65), store(66)]).toEqual([[], ['bounds-server-memory']]);
   });
 });
+
+test('a wrong result is not compared with an execution that a crash discarded', () => {
+  const run = asked().runStep('m1', { receipt: 1, balance: 10 }, 1).crash('bank').start('bank');
+  run.reply('m1', null);
+  expect(run.violations[0]?.rule).toBe('correct-result');
+  expect(run.violations[0]?.text).toContain("hasn't executed the call since its restart");
+});

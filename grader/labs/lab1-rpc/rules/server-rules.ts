@@ -125,10 +125,12 @@ class ServerRules extends Rules<Context> {
     const { node } = server;
     const entry = server.byMemo.get(call.memo)?.[0];
     const steps = entry ? server.stepsOf(entry) : (server.steps.get(call.memo) ?? []);
-    const step = steps.at(-1);
+    const last = steps.at(-1);
+    const isLost = !entry && addsLedgerEntry(call.method) && last && last.life < reply.life;
+    const step = isLost ? undefined : last;
     const returned = step
       ? `executing it returned ${toText(step.value)}`
-      : "it hasn't executed the call";
+      : `it hasn't executed the call${isLost ? ' since its restart' : ''}`;
     const text = `${node} replied to ${describeCall(call)} with ${toText(value)}, but ${returned}.`;
     this.report('correct-result', node, text, [
       ...(step

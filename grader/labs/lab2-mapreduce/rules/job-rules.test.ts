@@ -270,3 +270,47 @@ describe('lines that are almost right', () => {
     expect(mapped.commit('w1', 'out-0', 'the 3').brokenRules).toEqual(['runs-the-job']);
   });
 });
+
+describe('a report on a worker that has restarted', () => {
+  const mapped = (): HandWrittenJob => new HandWrittenJob().map('w1', 'a').map('w2', 'b');
+  const restart = (run: HandWrittenJob): HandWrittenJob =>
+    run.at(10).crash('w1').at(20).start('w1');
+
+  test('does not add up the keys that it reduced before and after the crash', () => {
+    const begun = (): HandWrittenJob => new HandWrittenJob({ a: 'the and' }).reduce('w1', 'the', 1);
+    const getReport = (run: HandWrittenJob): string | undefined =>
+      restart(run).reduce('w1', 'and', 1).returnFinished().violations[0]?.text;
+    expect(getReport(begun())).toContain('no worker has reduced all its keys');
+    expect(getReport(begun().reduce('w1', 'and', 1))).toContain('by 0 ms, but crashed');
+  });
+
+  test('does not blame a message that was lost before the crash', () => {
+    const run = restart(mapped().lose('w1', 'w2')).map('w1', 'a');
+    run.reduce('w1', 'the', 1).commit('w1', 'out-0', 'the 2\n');
+    expect(run.brokenRules).toEqual(['no-pair-lost']);
+    expect(run.violations[0]?.text).not.toContain('was lost');
+  });
+
+  test.each([
+    ['the 4\n', 'no-pair-twice', 'w1 reduced 3 before its restart.'],
+    ['', 'no-pair-lost', 'w1 reduced 0.'],
+  ])('cites an earlier count only if the file has a line for the key: %j', (text, rule, count) => {
+    const run = restart(mapped().reduce('w1', 'the', 3)).commit('w1', 'out-0', text);
+    expect(run.brokenRules).toEqual([rule]);
+    expect(run.violations[0]?.text).toContain(count);
+  });
+
+  test('does not say that an interrupted write is in progress', () => {
+    const run = restart(reduced().beginWrite('w1', 'the')).commit('w1', 'out-0', 'the', ['w1']);
+    expect(run.brokenRules).toEqual(['output-is-whole']);
+    expect(run.violations[0]?.text).toContain('a crash had interrupted one of its own writes');
+  });
+
+  test('does not say that it idled if the crash interrupted a task', () => {
+    const run = new HandWrittenJob();
+    run.beginMap('w1', 'b');
+    expect(restart(run).calm().waitUntil(60_000)).toEqual(['finishes']);
+    const rows = run.violations.at(-1)?.proof.filter(({ node }) => node === 'w1');
+    expect(rows).toMatchObject([{ at: 20, text: 'restarts, then idles' }]);
+  });
+});

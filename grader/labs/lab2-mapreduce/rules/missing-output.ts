@@ -33,9 +33,12 @@ export function findReducers(name: FileName, { job, workers, world }: RunFacts) 
   return workers
     .map((id) => world.node(id))
     .flatMap((worker) => {
-      const ends = lines.flatMap(({ key }) => worker.reductions.get(key)?.event ?? []);
-      const end = ends.toSorted((a, b) => a.at - b.at).at(-1);
-      if (!end || ends.length < lines.length) return [];
+      // A crash ends the attempt, so all the keys must be from one life.
+      const ends = [...worker.reductionsByLife.values()]
+        .map((reduced) => lines.flatMap(({ key }) => reduced.get(key) ?? []))
+        .findLast(({ length }) => length === lines.length);
+      const end = ends?.toSorted((a, b) => a.at - b.at).at(-1);
+      if (!end) return [];
       return [{ worker, end, crash: [...worker.crashes.values()].find(({ at }) => at >= end.at) }];
     })
     .toSorted((a, b) => a.end.at - b.end.at);

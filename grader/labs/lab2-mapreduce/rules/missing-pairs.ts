@@ -80,6 +80,8 @@ function findLostMessage(
   at: Millis,
   reducer: NodeId,
 ): Cause | undefined {
+  // A message that was lost before the reducer's last crash belongs to an earlier attempt.
+  const crash = [...world.node(reducer).crashes.values()].findLast((event) => event.at < at);
   const [last] = mapAttempts
     .filter(({ input, end }) => inputs.includes(input) && end)
     .flatMap(({ node, input, end }) =>
@@ -90,6 +92,7 @@ function findLostMessage(
         send && end && send.at >= end.at && send.at <= at ? [{ node, input, send }] : [],
       ),
     )
+    .filter(({ send }) => !crash || send.at > crash.at)
     .toSorted((a, b) => b.send.at - a.send.at);
   if (!last) return undefined;
   const { node, input, send } = last;

@@ -35,9 +35,11 @@ export class WorkerFacts extends NodeFacts {
   idleSince: Millis = 0;
   #busyTime: Millis = 0;
   #busySince: Millis = 0;
-  /** The event that ended the worker's latest task. Initially, the worker's start event. */
+  /** The event that ended the worker's latest task, or its latest start if that is later. */
   lastWork: { readonly event: EventOf<'probe' | 'start'>; readonly text: string } | undefined;
   readonly reductions = new Map<Key, { readonly event: Probe; readonly count: number }>();
+  /** The latest reduction of each key, keyed by life (incarnation). */
+  readonly reductionsByLife = new Map<number, Map<Key, Probe>>();
   /** For each file name: the latest request to start writing it, or to rename a file to it. */
   readonly fileRequests = new Map<FileName, EventOf<'send'>>();
   /** For each recipient: the latest message from this worker that the network dropped. */
@@ -147,7 +149,10 @@ export class RunFacts {
         if (event.node === FILE_STORE) this.#watchers.notify('onFileRequest', event);
         return;
       case 'start':
-        this.world.node(event.node).lastWork ??= { event, text: 'starts' };
+        this.world.node(event.node).lastWork = {
+          event,
+          text: event.life > 1 ? 'restarts' : 'starts',
+        };
         return this.#checkComplete(event.at);
       case 'crash':
         this.world.node(event.node).crashes.set(event.life, event);
@@ -254,6 +259,8 @@ export class RunFacts {
       case 'reduced': {
         const { key, count } = data as { key: Key; count: number };
         node.reductions.set(key, { event, count });
+        const reduced = node.reductionsByLife.get(life) ?? new Map<Key, Probe>();
+        node.reductionsByLife.set(life, reduced.set(key, event));
         return this.#endTask(node, event, `reduces ${quote(key)}`);
       }
       case 'output':

@@ -49,6 +49,7 @@ class ReadRules extends Rules<Context> implements Monitor {
     if (event.type === 'fault' && event.phase === 'begin') this.#noLongerCalm();
     if (event.type === 'start') this.#lives.set(event.node, event.life);
     if (event.type === 'crash') this.#lives.delete(event.node);
+    if (event.type === 'crash' && event.node === this.#newestLeader) this.#newestLeader = undefined;
     if (event.type === 'pause') this.#excuse(event.node);
     if (event.type === 'send') this.#sent(event);
     if (event.type === 'deliver' && !event.late && this.#open.size > 0) this.#delivered(event);

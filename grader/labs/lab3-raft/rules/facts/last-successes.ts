@@ -28,12 +28,16 @@ export class LastSuccesses {
     return asked === term ? { at: success.at, index: prevLogIndex + entries.length } : undefined;
   }
 
-  /** Cites the follower's last successful reply, if it acknowledged exactly `index`. */
+  /**
+   * Cites the follower's last successful reply, if it acknowledged exactly `index` and the leader
+   * hasn't restarted since.
+   */
   prove(leader: NodeId, follower: NodeId, index: Index): Evidence[] {
     const success = this.#successes.get(leader)?.get(follower);
     if (success?.request.method !== 'AppendEntries') return [];
     const { term, prevLogIndex, entries } = success.request.args;
-    if (prevLogIndex + entries.length !== index) return [];
+    if (prevLogIndex + entries.length !== index || success.event.life < success.server.life)
+      return [];
     const text =
       `receives ${follower}'s acknowledgment of entries up to ${index}, for a request from ` +
       `term ${term}`;

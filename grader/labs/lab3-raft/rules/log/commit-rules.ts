@@ -78,7 +78,8 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
 
   #proveLastAck(leader: NodeId): Evidence | undefined {
     const ack = this.#lastAck.get(leader);
-    if (ack?.request.method !== 'AppendEntries') return undefined;
+    if (ack?.request.method !== 'AppendEntries' || ack.event.life < ack.server.life)
+      return undefined;
 
     const { term, prevLogIndex, entries } = ack.request.args;
     const last = prevLogIndex + entries.length;

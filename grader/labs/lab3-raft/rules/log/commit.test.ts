@@ -204,3 +204,23 @@ test.each([
   if (what === 'crashes') run.crash('n2');
   expect(run.at(3500).brokenRules).toEqual(broken);
 });
+
+test.each([
+  { rule: 'commit-majority', prevLogTerm: 1, leaderCommit: 2 },
+  { rule: 'names-own-entry', prevLogTerm: 0, leaderCommit: 0 },
+])('$rule cites no acknowledgment from before a restart', ({ rule, prevLogTerm, leaderCommit }) => {
+  for (const hasRestarted of [false, true]) {
+    const { run } = onTwo();
+    if (hasRestarted) run.restart('n1');
+    run.save('n1', { currentTerm: 2, votedFor: 'n1' });
+    for (const voter of ['n2', 'n3']) {
+      const arrival = run.deliver(run.requestVote('n1', voter, 2, [2, 1]));
+      run.save(voter, { currentTerm: 2, votedFor: 'n1' });
+      run.deliver(run.reply(arrival, { term: 2, voteGranted: true }));
+    }
+    run.propose('n1', 'x3', { index: 3, term: 2 });
+    run.append('n1', 'n2', 2, [2, prevLogTerm], [], leaderCommit);
+    const rows = run.violations.find((violation) => violation.rule === rule)?.proof;
+    expect(rows?.some(({ text }) => text.includes('acknowledgment'))).toBe(!hasRestarted);
+  }
+});

@@ -219,7 +219,8 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const place = canonical([key, applied]);
     const other = this.#copies.get(place);
     if (other?.value === value) return;
-    const copy = { ...peeked, restore: this.#restores.get(server) };
+    const last = this.#restores.get(server);
+    const copy = { ...peeked, restore: last?.life === peeked.event.life ? last : undefined };
     if (!other) return void this.#copies.set(place, copy);
     const events = [other, copy].map((one) => cite(one.event, `holds ${formatValue(one.value)}`));
     const restored = [copy, other].find(({ restore }) => restore)?.restore;

@@ -191,6 +191,15 @@ describe('replicas-agree', () => {
     expect(run.violations[0]?.text).toBe('After entry 1, key x holds v1 on n1, but nothing on n2.');
   });
 
+  test('the report does not mention a snapshot that was restored before a crash', () => {
+    const command = { operation: put('v1.') };
+    const run = new HandWrittenKvRun().apply(command, ['n2']);
+    run.probe('n1', 'restore', { lastIncludedIndex: 1, data: {} }).crash('n1').start('n1');
+    run.probe('n1', 'apply', { index: 1, command }).peek('n2', 'v1.').peek('n1', null);
+    expect(run.brokenRules).toEqual(['replicas-agree']);
+    expect(run.violations[0]?.text).not.toContain('snapshot');
+  });
+
   test('the report mentions that a replica was restored from a snapshot', () => {
     const run = new HandWrittenKvRun().apply({ operation: put('v1.') });
     run.peek('n1', 'v1.').crash('n1').start('n1');

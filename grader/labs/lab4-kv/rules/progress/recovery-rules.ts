@@ -170,12 +170,15 @@ class RecoveryRules implements Monitor {
     const remaining = Math.max(invoked.at, this.#findCalmSince(operation.key) ?? now) + limit - now;
     if (remaining > 0.01)
       return this.#context.after(remaining, () => this.#expectReturn(call, expiry, limit));
+    // A restart creates new clerks, which know nothing of an earlier expiry.
+    const knowsExpiry = expiry.life === invoked.life;
+    const whose = knowsExpiry ? `${node} received session-expired, and its` : `${node}'s`;
     const text =
-      `${node} received session-expired, and its ${formatOperation(operation)} has been pending ` +
+      `${whose} ${formatOperation(operation)} has been pending ` +
       `for ${formatMs(now - invoked.at)}. On a calm network, the limit is ` +
       `${formatMs(MAX_CALL_TIME)}.`;
     const evidence = [
-      cite(expiry, `receives session-expired from ${expiry.from}`),
+      ...(knowsExpiry ? [cite(expiry, `receives session-expired from ${expiry.from}`)] : []),
       cite(invoked, `calls ${formatOperation(operation)}`),
       proof(now, node, 'the call is still pending'),
     ].toSorted((a, b) => a.at - b.at);

@@ -89,6 +89,15 @@ describe('clerk-recovers', () => {
     expect(run.wait(200).brokenRules).toContain('clerk-recovers');
   });
 
+  test.each([false, true])('an expiry is cited unless the client restarted: %s', (hasRestarted) => {
+    const run = expire(new HandWrittenKvRun(), 'a');
+    if (hasRestarted) run.crash('c1').start('c1');
+    run.call('c1', get());
+    const violation = run.wait(7000).violations.find(({ rule }) => rule === 'clerk-recovers');
+    expect(violation?.text.includes('session-expired')).toBe(!hasRestarted);
+    expect(violation?.proof).toHaveLength(hasRestarted ? 2 : 3);
+  });
+
   test('clerks have no time limit while a server is isolated', () => {
     const run = isolate(expire(new HandWrittenKvRun(), 'a'), 'n3', minorityFaultId('n3'));
     for (const client of ['c1', 'c2']) run.call(client, get());

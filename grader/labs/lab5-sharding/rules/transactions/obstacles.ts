@@ -35,6 +35,13 @@ export class Obstacles {
   observe(event: TraceEvent): void {
     if (event.type === 'deliver' && !event.late) this.#observeReply(event);
     if (event.type === 'send') this.#observeRequest(event);
+    if (event.type === 'crash') this.#forget(event.node);
+  }
+
+  /** A crash ends a client's transactions, so they no longer wait for anything. */
+  #forget(node: NodeId): void {
+    for (const [id, owner] of this.#owners) if (owner === node) this.#owners.delete(id);
+    for (const [link, { client }] of this.#locks) if (client === node) this.#locks.delete(link);
   }
 
   #observeReply(event: EventOf<'deliver'>): void {

@@ -139,6 +139,23 @@ describe('transaction deadlines', () => {
     ]);
   });
 
+  test("a restarted client is not shown as the holder of its earlier transaction's lock", () => {
+    const run = startRun().installFirst();
+    const prepare = (client: string, id: string, by: string): void => {
+      const request = run.send(client, 'g1', 'PrepareTransaction', {
+        id,
+        shard: 0,
+        operations: [],
+      });
+      run.answerStep(run.deliver(request), { status: 'locked', by });
+    };
+    run.transact('c1', ...readBoth);
+    prepare('c1', 'c1#1', 'c2#1');
+    prepare('c2', 'c2#1', 'c1#1');
+    run.crash('c2').start('c2').at(7000);
+    expect(run.violations[0]?.proof.map(({ node }) => node)).toEqual(['c1', 'c1', 'c1']);
+  });
+
   test('a transaction must end by its deadline, and within 6 seconds if nothing fails', () => {
     const run = startRun().installFirst();
     run.transact('c1', ...readBoth);
