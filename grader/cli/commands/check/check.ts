@@ -2,12 +2,28 @@ import { UsageError } from '../../../engine/base/usage-error.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { createChecks, runChecks } from '../../../tools/check/index.ts';
 import { checkOriginals } from '../../../tools/check/originals.ts';
-import type { Check } from '../../../tools/check/problem.ts';
+import type { Check, Problem } from '../../../tools/check/problem.ts';
 import { readTree } from '../../../tools/check/tree.ts';
 import type { CommandLine } from '../declarations/index.ts';
 import { checkCommands } from './check-commands.ts';
 
 const toWord = ({ name }: Check): string => name.replaceAll(' ', '-');
+
+/** Overwrites the outdated originals, and says which files that changed. */
+function fixOriginals(): Problem[] {
+  const tree = readTree(ROOT);
+  const written = new Set<string>();
+  const write = (file: string, text: string): void => {
+    tree.write(file, text);
+    written.add(file);
+  };
+  const problems = checkOriginals({ ...tree, write }, true);
+
+  if (written.size > 0)
+    console.log(['Wrote these files. Commit them with your edits:', ...written].join('\n  '));
+  else if (problems.length === 0) console.log('The originals were already up to date.');
+  return problems;
+}
 
 /** `npm run check [NAME…] [-- --fix]` runs the repository checks described in CONTRIBUTING.md. */
 export function checkCommand({ words, flags }: CommandLine<'check'>): Promise<number> {
@@ -19,7 +35,8 @@ export function checkCommand({ words, flags }: CommandLine<'check'>): Promise<nu
     // student's work as the starter code.
     {
       name: 'originals',
-      run: () => checkOriginals(readTree(ROOT), fix && words.includes('originals')),
+      run: () =>
+        fix && words.includes('originals') ? fixOriginals() : checkOriginals(readTree(ROOT), false),
     },
     ...createChecks(fix),
     { name: 'commands', run: () => checkCommands(readTree(ROOT), fix ? ROOT : undefined) },

@@ -18,7 +18,11 @@ test('only `check originals --fix` turns an edited file into the skeleton', () =
   });
   expect(readOriginal()).toBe(skeleton);
 
-  expect(type(course, 'check', 'originals', '--fix').code).toBe(0);
+  expect(type(course, 'check', 'originals', '--fix')).toEqual({
+    code: 0,
+    out: expect.stringMatching(/^Wrote these files[^]*skeletons\/client.ts.txt\n/),
+  });
+  expect(type(course, 'check', 'originals', '--fix').out).toContain('already up to date');
   expect(readOriginal()).toBe(begun);
 
   course.write({ [file]: 'export const solved = true;\n' });
