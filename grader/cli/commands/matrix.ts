@@ -10,7 +10,7 @@ import {
   findRecordProblems,
   formatCounts,
   formatSummary,
-  readLabMutants,
+  readAllMutants,
   SUMMARY_FILE,
 } from '../../tools/matrix/summary.ts';
 import {
@@ -99,7 +99,7 @@ async function runMechanicalMatrix(lab: Lab, flags: Flags<'matrix'>): Promise<nu
         );
     },
   });
-  const all = await Promise.all(LABS.map(readLabMutants));
+  const all = await readAllMutants(LABS);
   writeFileAtomic(path.join(ROOT, SUMMARY_FILE), formatSummary(all));
   const own = all.filter((one) => one.lab.id === lab.id);
   const problems = own.flatMap(findRecordProblems);

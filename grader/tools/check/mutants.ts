@@ -2,7 +2,7 @@ import { LABS } from '../../labs/index.ts';
 import {
   findRecordProblems,
   formatSummary,
-  readLabMutants,
+  readAllMutants,
   SUMMARY_FILE,
 } from '../matrix/summary.ts';
 import type { Problem } from './problem.ts';
@@ -10,7 +10,7 @@ import type { FileTree } from './tree.ts';
 
 /** Checks that the recorded results and summary match the current mutants, without running them. */
 export async function checkMutants(tree: FileTree, fix: boolean): Promise<Problem[]> {
-  const all = await Promise.all(LABS.map(readLabMutants));
+  const all = await readAllMutants(LABS);
   const problems = all.flatMap(findRecordProblems);
   const summary = formatSummary(all);
   const written = tree.files.includes(SUMMARY_FILE) ? tree.read(SUMMARY_FILE) : '';

@@ -1,6 +1,7 @@
 /** Generates MUTANTS.md, and checks the mutant records that it's based on. */
+import fs from 'node:fs';
 import type { Problem } from '../check/problem.ts';
-import { displayPath } from '../../engine/paths.ts';
+import { displayPath, mutantFolder } from '../../engine/paths.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Mutation } from './find-mutations.ts';
 import { chooseMutations, readSolution, SAMPLE_SIZE } from './mechanical-mutants.ts';
@@ -30,6 +31,10 @@ export const readLabMutants = async (lab: Lab): Promise<LabMutants> => ({
   results: await readResults(lab),
   explanations: readExplanations(lab),
 });
+
+/** Skips a lab without a `mutants/` folder, such as a minimal lab that an instructor has added. */
+export const readAllMutants = (labs: readonly Lab[]): Promise<LabMutants[]> =>
+  Promise.all(labs.filter((lab) => fs.existsSync(mutantFolder(lab))).map(readLabMutants));
 
 const STATES = ['killed', 'harmless', 'harmful', 'unexplained', 'not run'] as const;
 type State = (typeof STATES)[number];

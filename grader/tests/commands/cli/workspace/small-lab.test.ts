@@ -21,6 +21,7 @@ beforeAll(() => {
 test.each([
   ['grade lab8', 'Not started'],
   ['grade lab8 --solution', 'Two-phase commit: 100/100'],
+  ['check mutants', '✓ mutants'],
   ['play lab8', 'lab8 has no plays'],
   ['fix lab8', 'lab8 has no puzzles'],
   ['open lab8', 'lab8 has no open tests'],
