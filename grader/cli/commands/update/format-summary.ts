@@ -58,8 +58,10 @@ function formatCounts(steps: readonly UpdateStep[]): string {
   const applied = steps.filter(({ action, file }) => action !== 'keep' && file !== EDITS_FILE);
   const added = applied.filter(({ diskState }) => diskState === 'missing').length;
   const removed = applied.filter(({ after }) => !after).length;
-  const replaced = formatCount(applied.length - added - removed, 'file');
-  return `${replaced} replaced, ${added} added, ${removed} removed.`;
+  const merged = applied.filter(({ action }) => action === 'merge').length;
+  const replaced = formatCount(applied.length - added - removed - merged, 'file');
+  const merges = merged > 0 ? `${merged} merged, ` : '';
+  return `${replaced} replaced, ${merges}${added} added, ${removed} removed.`;
 }
 
 /** An instructor's edit in the handout itself gets a line from `formatInstructorEdit` instead. */

@@ -111,13 +111,26 @@ function finish(root: string): string[] {
   }
 }
 
+/** Names the folder if `--into` chose another, and says whether the update needs a commit. */
+function describeDestination(root: string, { commit }: CourseUpdate): string[] {
+  if (root === WORKSPACE) return [];
+  const needsCommit = !commit && Repository.find(root) !== undefined;
+  return [`The updated folder is ${root}`, ...(needsCommit ? ['Commit the changes there.'] : [])];
+}
+
 async function updateFolder(root: string, source: string | undefined, mayOverwrite: boolean) {
   const scratch = openScratchFolder(root);
   try {
     const update = await compareWithSource(root, source, scratch);
     const before = readWorkspaceRecord(root);
     const lines = prepare(root, scratch, update, mayOverwrite);
-    if (lines) return [...lines, ...finish(root), ...describeChoices(root, before)];
+    if (lines)
+      return [
+        ...lines,
+        ...finish(root),
+        ...describeChoices(root, before),
+        ...describeDestination(root, update),
+      ];
     return [`${update.source} has nothing newer.`, ...hintAtOwnRepository(update.source)];
   } finally {
     fs.rmSync(scratch, { recursive: true, force: true });

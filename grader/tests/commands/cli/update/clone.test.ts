@@ -36,7 +36,8 @@ test('keeps an edited file, shows its skeleton diff, and updates the rest', asyn
 
     Updated from 1.9.0 to 1.10.0: 8 files replaced, 2 added, 1 removed.
     New lab: labs/lab7-new/README.md
-    Scores can change: the tests, or the code that runs them, are different. Grade again."
+    Scores can change: the tests, or the code that runs them, are different. Grade again.
+    The updated folder is FOLDER"
   `);
   expect([code, student.readAll()]).toEqual([0, { ...course.readAll(), ...WORK }]);
   expect(fs.existsSync(student.path('notes'))).toBe(false);
@@ -118,7 +119,8 @@ test('ignores line endings but keeps other edits, even to given files', async ()
       .grades/updates/TIME/new/labs/lab7-new/first.ts
 
     Updated from 1.9.0 to 1.10.0: 7 files replaced, 1 added, 0 removed.
-    Scores can change: the tests, or the code that runs them, are different. Grade again."
+    Scores can change: the tests, or the code that runs them, are different. Grade again.
+    The updated folder is FOLDER"
   `);
 });
 

@@ -82,7 +82,8 @@ export class Folder {
   async update(...args: readonly string[]): Promise<{ code: number; out: string }> {
     const update = () => main(['update', ...args, '--into', this.top]);
     const { code, lines } = await captureOutput(update, ['log', 'error']);
-    return { code, out: lines.join('\n').replaceAll(/\d{4}-[\d-]+T[\d.-]+Z/g, 'TIME') };
+    const out = lines.join('\n').replace(`folder is ${this.top}`, 'folder is FOLDER');
+    return { code, out: out.replaceAll(/\d{4}-[\d-]+T[\d.-]+Z/g, 'TIME') };
   }
 }
 

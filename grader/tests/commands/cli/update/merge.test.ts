@@ -32,6 +32,7 @@ test.each([PAGE, CHECKSUMS_FILE])('merges and commits %s', async (file) => {
   const clone = cloneBehind({ [file]: writeText() }, { [file]: writeText('d') });
   const { out } = await clone.commit({ [file]: writeText('a') }).update('origin');
   expect(out).toContain(`${file} now has both your edits and the course's changes.`);
+  expect(out).toContain('0 files replaced, 1 merged, 0 added');
   expect([clone.read(file), clone.git('status', '--porcelain')]).toEqual([writeText('ad'), '']);
 });
 

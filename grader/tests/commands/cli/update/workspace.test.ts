@@ -172,7 +172,8 @@ test("applies an instructor's weekly edits and keeps the student's", async () =>
     Your instructor has changed ERRATA.md. The previous version:
       .grades/updates/TIME/yours/ERRATA.md
     Updated within version 1.1.0: 2 files replaced, 1 added, 0 removed.
-    Scores do not change: the labs that you already had are graded as before."
+    Scores do not change: the labs that you already had are graded as before.
+    The updated folder is FOLDER"
   `);
   expect(student.readAll()).toMatchObject({ ...edits, ...WORK, 'plan.md': 'mine\n' });
   expect([student.read(OPEN_TEST), student.read('.DS_Store')]).toEqual(['test\n', undefined]);
