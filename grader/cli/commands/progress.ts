@@ -5,6 +5,8 @@ import { createPrinter } from '../terminal/printer.ts';
 import { isEditedPart } from '../../engine/programs/untouched-lab.ts';
 import { studentEntry } from '../../engine/paths.ts';
 import { readSavedReport } from '../../engine/saved/grade-reports.ts';
+import { readScenarioRecord } from '../../engine/saved/scenario-record.ts';
+import { findPartsWithOldTests } from '../../engine/saved/tests-record.ts';
 
 /** Git ignores `.grades`, so a second computer gets the student's code without its results. */
 const lacksResults = ({ lab, points, status }: LabProgress): boolean =>
@@ -17,7 +19,11 @@ const lacksResults = ({ lab, points, status }: LabProgress): boolean =>
 export function progressCommand(): Promise<number> {
   const { labs, current } = readProgress();
   const taken = labs
-    .map((progress) => ({ ...progress, lacksResults: lacksResults(progress) }))
+    .map((progress) => ({
+      ...progress,
+      lacksResults: lacksResults(progress),
+      partsWithOldTests: findPartsWithOldTests(progress.lab, readScenarioRecord(progress.lab)),
+    }))
     .filter((progress) => progress.isTaken || progress.lacksResults);
   const style = detectStyle();
   createPrinter(style)(...progressLines(taken, current?.lab, style));

@@ -3,6 +3,7 @@ import type { StepProgress } from '../../../engine/grading/score.ts';
 import { listStepsToRecord, listRowsToRecord } from '../../../engine/grading/history-updates.ts';
 import { recordClaims } from '../../../engine/saved/claim-record.ts';
 import { readScenarioRecord, recordScenarios } from '../../../engine/saved/scenario-record.ts';
+import { recordTestsHash } from '../../../engine/saved/tests-record.ts';
 import type { SuiteEntry } from '../../../engine/suites/suite.ts';
 
 /** Saves each scenario's latest result, and returns the step progress to record. */
@@ -15,9 +16,11 @@ export function recordLatestResults(
   if (buildErrors || stopped) return [];
   recordClaims(lab, result.rows);
   const before = readScenarioRecord(lab);
-  recordScenarios(
+  const rows = listRowsToRecord(result, (id) => before.get(id)?.verdict, hasDefaultSeeds);
+  recordScenarios(lab, rows);
+  recordTestsHash(
     lab,
-    listRowsToRecord(result, (id) => before.get(id)?.verdict, hasDefaultSeeds),
+    rows.map(({ id }) => id),
   );
   const latest = readScenarioRecord(lab);
   return listStepsToRecord(result, suite, (id) => latest.get(id)?.verdict);

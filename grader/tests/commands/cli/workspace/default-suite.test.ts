@@ -85,4 +85,19 @@ test('grade, replay, hint and progress use the suite', async () => {
   // `update` creates the handout again from its packed suites.
   const updated = await init(student.path('node_modules/partial-failure/suites/exam'));
   expect(updated.read('README.md')).toContain('```\nnpm run grade lab1\n```');
+
+  // The instructor reweights a scenario. Progress says so until the student grades again.
+  const warning = 'tests or points changed: part A.';
+  expect(run('progress').out).not.toContain(warning);
+  desk.write({
+    'exam/scenarios/large.ts': editSource(deposit('A1', 777_777), 'points: 10', 'points: 19'),
+  });
+  const next = await init(desk.path('exam'));
+  const { out } = await student.commit().update(next.top);
+  expect(out).toContain('The updated folder is FOLDER\nCommit the changes there.');
+  expect(run('progress').out).toContain(warning);
+  student.write({ '.grades/tests.txt': undefined }); // Earlier releases didn't write this file.
+  expect(run('progress').out).toContain(warning);
+  run('grade lab1a');
+  expect(run('progress').out).not.toContain(warning);
 });
