@@ -5,6 +5,7 @@ import { EXAM_ANSWERS } from '../../engine/install/handout.ts';
 import { ROOT } from '../../engine/paths.ts';
 import type { Lab } from '../../labs/index.ts';
 import { findLinkTarget, listUrls } from '../../site/linked/link-target.ts';
+import { findPrivateContent } from '../../site/linked/private-content.ts';
 import {
   describeLeftOut,
   findPrivateReason,
@@ -23,9 +24,10 @@ const listTargets = (course: Files, page: string): string[] =>
     (url) => findLinkTarget(url, page)?.file ?? [],
   );
 
-function findReasonToOmit(course: Files, file: string): Reason | undefined {
+async function findReasonToOmit(course: Files, file: string): Promise<Reason | undefined> {
   const reason = findPrivateReason(ROOT, file);
-  if (reason || !fs.statSync(path.join(ROOT, file)).isDirectory()) return reason;
+  if (reason) return reason;
+  if (!fs.statSync(path.join(ROOT, file)).isDirectory()) return findPrivateContent(ROOT, file);
   const prefix = path.posix.join(file, '/');
   return [...course.keys()].some((name) => name.startsWith(prefix)) ? undefined : 'folder';
 }
@@ -34,11 +36,11 @@ function findReasonToOmit(course: Files, file: string): Reason | undefined {
  * Adds to `course` the files that the students' pages link to.
  * @returns the added files, and a warning for each link whose file is left out
  */
-export function addLinkedFiles(
+export async function addLinkedFiles(
   course: Files,
   labs: readonly Lab[],
   hasSolutions: boolean,
-): { added: string[]; warnings: string[] } {
+): Promise<{ added: string[]; warnings: string[] }> {
   const isInLab = (top: string, file: string): boolean =>
     labs.some(({ folder }) => file.startsWith(`${top}/${folder}/`));
   const isShown = (file: string): boolean => hasSolutions && isInLab('solutions', file);
@@ -56,7 +58,7 @@ export function addLinkedFiles(
       if (file === EXAM_ANSWERS || /^solutions\/[^/]+\/DEBRIEF\.md$/.test(file)) continue;
       const isWithheld = isSpoiler(file) && !isShown(file);
       if (course.has(file) && !isWithheld) continue;
-      const reason = isWithheld ? 'solution' : findReasonToOmit(course, file);
+      const reason = isWithheld ? 'solution' : await findReasonToOmit(course, file);
       if (reason && (isClassPage(page) || !NEVER_ADDED.test(file)))
         warnings.add(describeLeftOut(page, file, reason));
       if (reason || NEVER_ADDED.test(file) || !fs.statSync(path.join(ROOT, file)).isFile())

@@ -1,6 +1,7 @@
 /** An instructor's pages and attachments reach a handout and its site, and nothing private does. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { zipSync } from 'fflate';
 import { beforeAll, expect, test } from 'vitest';
 import { encodePath } from '../../../../site/linked/link-target.ts';
 import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts';
@@ -16,6 +17,7 @@ const ATTACHMENTS = [
   'notes/img-board.png',
   'notes/Übung #1 (50%).csv',
   'slides/week1.pdf',
+  'week1/traces.zip',
 ];
 const SECRET = '// Nobody may read this line.\n';
 const PRIVATE = [
@@ -28,6 +30,16 @@ const PRIVATE = [
   'submissions/ada.zip',
   '../outside.txt',
 ];
+/** Without compression, a search can find the secret. */
+const zip = (name: string, text: string): Buffer =>
+  Buffer.from(zipSync({ [name]: Buffer.from(text) }, { level: 0 }));
+const PRIVATE_CONTENTS = {
+  'week1/ada.zip': zip('client.ts', SECRET),
+  'notes/exam.zip': zip('exam/scenarios/first.ts', SECRET),
+  'notes/marks.csv': `student,lab1,remarks\nada,97,${SECRET}`,
+};
+const LEFT_OUT = [...PRIVATE, ...Object.keys(PRIVATE_CONTENTS)];
+const TRACES = zip('latency.csv', 'id,ms\n1,20\n');
 
 const top = createSharedFolder('linked-files-');
 const handout = new Folder(path.join(top, 'handout'));
@@ -36,7 +48,8 @@ let installed: Folder;
 let printed: string;
 let handedOut: object;
 
-const createBytes = (file: string): Buffer => Buffer.from(`\xFF\xD8\0\r\n${file}`, 'latin1');
+const createBytes = (file: string): Buffer =>
+  file.endsWith('.zip') ? TRACES : Buffer.from(`\xFF\xD8\0\r\n${file}`, 'latin1');
 const append = (folder: Folder, file: string, text: string): Folder =>
   folder.write({ [file]: (folder.read(file) ?? '') + text });
 const formatLinks = (up: string, files: readonly string[]): string =>
@@ -52,9 +65,10 @@ beforeAll(async () => {
   const course = createOwnCourse(top);
   for (const file of ATTACHMENTS) writeFiles(course.top, { [file]: createBytes(file) });
   for (const file of PRIVATE) append(course, file, SECRET);
+  writeFiles(course.top, PRIVATE_CONTENTS);
   append(course, CLIENT, `import './helper.ts';\n${SECRET}`);
   append(course, PAGE, formatLinks('../..', [...ATTACHMENTS, 'labs/lab1-rpc/helper.ts']));
-  append(course, NOTE, formatLinks('..', [...PRIVATE, CLIENT]));
+  append(course, NOTE, formatLinks('..', [...LEFT_OUT, CLIENT]));
   append(course, NOTE, `\n\`\`\`ts file=${PRIVATE[0]}\n${SECRET}\`\`\`\n`);
   sites.clone = buildPages(course, { omitsSolutions: true });
   printed = type(course, 'init', handout.top, '--labs', 'lab1', '--no-solutions').out;
@@ -64,6 +78,7 @@ beforeAll(async () => {
   const pages = ['notes/week/one.md', 'notes/week-one.md', 'docs/lab1.md'];
   for (const page of pages) append(handout, page, `# Added as ${page}\n`);
   for (const file of [...PRIVATE, CLIENT]) append(handout, file, SECRET);
+  writeFiles(handout.top, PRIVATE_CONTENTS);
   append(
     handout,
     NOTE,
@@ -90,7 +105,7 @@ test.each(ATTACHMENTS)('%s arrives intact', (file) => {
 
 test('a handout has nothing private, and init names what it left out', () => {
   expect(findSecrets(handedOut)).toEqual([]);
-  for (const file of PRIVATE) expect(printed).toContain(`${NOTE} links to ${file}, which`);
+  for (const file of LEFT_OUT) expect(printed).toContain(`${NOTE} links to ${file}, which`);
   expect(printed).toMatch(/ {2}labs\/lab1-rpc\/client.ts\n[^]*originals -- --fix\n.*solving the/);
 });
 
@@ -98,7 +113,7 @@ test.each(['clone', 'handout'])("a %s's site has nothing private, and says so", 
   const { files, warnings } = sites[name];
   expect(findSecrets(files)).toEqual([]);
   expect(Object.keys(files).filter((file) => /solutions|assets\/answers/.test(file))).toEqual([]);
-  for (const file of PRIVATE) expect(warnings.join('\n')).toContain(`links to ${file}, which`);
+  for (const file of LEFT_OUT) expect(warnings.join('\n')).toContain(`links to ${file}, which`);
 });
 
 test("the site, the editor and hint use a handout's pages", () => {
