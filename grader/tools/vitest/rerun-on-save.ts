@@ -1,5 +1,6 @@
 import path from 'node:path';
 import type { Plugin } from 'vitest/config';
+import type { Vitest } from 'vitest/node';
 import { isTestFile } from '../../engine/open-tests/test-file.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { TestedProgram } from '../../labs/tested-program.ts';
@@ -11,6 +12,17 @@ const SCRIPT = /\/[^./][^/]*\.[cm]?[jt]s$/;
 const isInFolder = (file: string, folder: string): boolean =>
   file.replaceAll(path.sep, '/').startsWith(`${folder.replaceAll(path.sep, '/')}/`);
 
+/** Returns the files that import `file`, directly or through other files. */
+function findImporters({ projects }: Vitest, file: string): Set<string | null> {
+  const environments = projects.flatMap(({ vite }) => Object.values(vite.environments));
+  const modules = new Set(
+    environments.flatMap(({ moduleGraph }) => Array.from(moduleGraph.getModulesByFile(file) ?? [])),
+  );
+  // Iteration also visits the modules that are added along the way.
+  for (const { importers } of modules) for (const importer of importers) modules.add(importer);
+  return new Set([...modules].map((module) => module.file));
+}
+
 /**
  * A vitest plugin that reruns a lab's tests when its program changes, along with the tests of the
  * labs that build on it. vitest itself follows only imports, and a scenario's program is bundled
@@ -20,19 +32,25 @@ export const rerunOnSave = (tested?: TestedProgram): Plugin => ({
   name: 'rerun-on-save',
   configureVitest({ vitest }) {
     if (!vitest.config.watch) return;
-    const toFolder = (lab: Lab): string => path.join(vitest.config.root, 'labs', lab.folder);
+    const labsFolder = path.join(vitest.config.root, 'labs');
+    const findLab = (file: string): Lab | undefined =>
+      LABS.find((lab) => isInFolder(file, path.join(labsFolder, lab.folder)));
     const findOwner = (file: string): Lab | undefined => {
       if (isTestFile(file)) return undefined;
       if (tested && isInFolder(file, path.dirname(tested.entry))) return tested.lab;
-      return LABS.find((lab) => isInFolder(file, toFolder(lab)));
+      return findLab(file);
     };
     const listAffectedTests = (file: string): string[] | undefined => {
       const owner = findOwner(file);
       if (!owner) return undefined;
-      const labs = LABS.filter((lab) => lab === owner || lab.lower.includes(owner));
-      return vitest.state
-        .getFilepaths()
-        .filter((test) => labs.some((lab) => isInFolder(test, toFolder(lab))));
+      // Once we return a list, vitest no longer follows the imports itself.
+      const importers = findImporters(vitest, file);
+      return vitest.state.getFilepaths().filter((test) => {
+        if (importers.has(test)) return true;
+        const lab = findLab(test);
+        // A test in a folder such as labs/tests/ may run any lab's program.
+        return lab ? lab === owner || lab.lower.includes(owner) : isInFolder(test, labsFolder);
+      });
     };
     (vitest.config.watchTriggerPatterns ??= []).push({
       pattern: SCRIPT,

@@ -51,6 +51,30 @@ test('saving a file reruns the tests of its lab, and of the labs that build on i
   expect(listResults(await watcher.save('labs/lab3-raft/new.ts', ''))).toEqual(['✓ labs/lab4']);
 });
 
+test('saving a file also reruns the tests that import it, and those outside any lab', async () => {
+  const saved = 'labs/lab1-rpc/numbers.ts';
+  const writeTest = (start: string): string =>
+    `${start}; import { expect, test } from 'vitest'; test('n', () => expect(n).toBe(0));`;
+  writeFiles(course.folder, {
+    [saved]: 'export const n = 0;',
+    'labs/tests/helper.ts': "export * from '../lab1-rpc/numbers.ts';",
+    'labs/tests/probe-direct.test.ts': writeTest("import { n } from '../lab1-rpc/numbers.ts'"),
+    'labs/tests/probe-outside.test.ts': writeTest('const n = 0'),
+    'labs/lab2-mapreduce/probe-indirect.test.ts': writeTest(
+      "import { n } from '../tests/helper.ts'",
+    ),
+    'labs/lab2-mapreduce/probe-unrelated.test.ts': writeTest('const n = 0'),
+  });
+  const watcher = await watchVitest(course.folder, 'probe-');
+  expect(watcher.firstRun).toMatch(/Tests +4 passed/);
+  const rerun = await watcher.save(saved, 'export const n = 1;');
+  expect(rerun.match(/[✓×] labs\/[^.]+/g)?.toSorted()).toEqual([
+    '× labs/lab2-mapreduce/probe-indirect',
+    '× labs/tests/probe-direct',
+    '✓ labs/tests/probe-outside',
+  ]);
+});
+
 const STUBS = writeTests(`
 test('stubs', async () => {
   const { digest, verdict } = await run();
