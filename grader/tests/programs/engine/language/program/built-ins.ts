@@ -38,24 +38,28 @@ export function useBuiltIns(): unknown[] {
   ]);
 }
 
-type Functions = Record<string, (...args: unknown[]) => never>;
-/** Calls a method that is too new for the type checker. */
-const call = (owner: object, name: string, ...args: unknown[]): never[] =>
-  (owner as Functions)[name]?.(...args) ?? [];
-
 export function useNewerBuiltIns(): unknown[] {
-  const raw = call(JSON, 'rawJSON', '9007199254740993');
-  const readSource = (_key: string, _value: unknown, { source = '' }) => source;
+  const raw = JSON.rawJSON('9007199254740993');
+  const zipped: Iterable<[number, string]> = Iterator.zip([[1], ['a']]);
+  const padded: Iterable<number[]> = Iterator.zip([[1, 2], [3]], {
+    mode: 'longest',
+    padding: [0, 0],
+  });
+  // @ts-expect-error -- without padding, an item may be undefined
+  const ragged: Iterable<number[]> = Iterator.zip(new Set([[1], []]), { mode: 'longest' });
+  const keyed: Iterable<{ term: number }> = Iterator.zipKeyed({ term: [1] });
+  deepEqual([...zipped, ...padded, ...ragged].join(' '), '1,a 1,3 2,0 1,');
+  deepEqual([...keyed][0]?.term, 1);
   return check([
     [new Map().getOrInsert('a', 1), 1],
     [new WeakMap().getOrInsertComputed({}, () => 2), 2],
     [Error.isError(new TypeError('a')), true],
     [Uint8Array.fromHex('cafe').toBase64(), 'yv4='],
-    [[...call(Iterator, 'concat', [1], [2])].join(), '1,2'],
-    [[...call(Iterator, 'zip', [[1], [2]])].join(), '1,2'],
-    [call(Math, 'sumPrecise', [1e20, 0.1, -1e20]), 0.1],
+    [[...Iterator.concat([1], [2])].join(), '1,2'],
+    [[...Iterator.zip([[1], [2]])].join(), '1,2'],
+    [Math.sumPrecise([1e20, 0.1, -1e20]), 0.1],
     [JSON.stringify({ raw, rawJSON: 1 }), '{"raw":9007199254740993,"rawJSON":1}'],
-    [call(JSON, 'parse', '1.0', readSource), '1.0'],
+    [JSON.parse('1.0', (_key, _value, { source }) => source), '1.0'],
   ]);
 }
 
