@@ -18,7 +18,9 @@ async function install() {
   if (major < 20 || (major === 20 && minor < 19))
     throw new Error(
       `This is Node ${process.versions.node}; the course needs Node 20.19 or newer. ` +
-        'Install Node 24 or later from nodejs.org, then run the command again.',
+        'Install Node 24 or later from nodejs.org, then run the command again.\n' +
+        `The old Node is ${process.execPath}. ` +
+        'If you already have a newer one, this one comes before it on the PATH.',
     );
   resumeUpdate(workspace);
   const problem = findNodeProblem(workspace);

@@ -60,9 +60,9 @@ test.each(['grader/start.mjs', '.course/start.mjs'])('%s tells Node 12 to upgrad
   // Node 12 lacks modules such as `node:timers/promises`.
   expect(code).not.toMatch(/from ['"]node:\w+\//);
   const pretend = "Object.defineProperty(process.versions, 'node', { value: '12.22.9' })";
-  expect(runNode(`--import=data:text/javascript,${pretend}`, file, 'test')).toMatch(
-    /^This is Node 12.22.9; the course needs Node 20.19 or newer/,
-  );
+  const message = runNode(`--import=data:text/javascript,${pretend}`, file, 'test');
+  expect(message).toMatch(/^This is Node 12.22.9; the course needs Node 20.19 or newer/);
+  expect(message).toContain(`The old Node is ${process.execPath}.`);
 });
 
 test("a flag's value selects neither a lab nor the slow tiers", () => {
