@@ -17,7 +17,7 @@ import { parsePage } from '../../site/markdown.ts';
 import { readCourseFile, type Files } from './course-files.ts';
 
 /** Other rules decide what a handout has of these. */
-const NEVER_ADDED = /^(grader\/|solutions\/|\.|package-lock\.json$)/;
+const NEVER_ADDED = /^(grader\/|solutions\/|\.|(package-lock\.json|AGENTS\.md)$)/;
 
 const listTargets = (course: Files, page: string): string[] =>
   listUrls(parsePage(String(course.get(page))).tokens).flatMap(
