@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { API } from 'typescript/unstable/async';
+import { API } from 'typescript/async';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
 
@@ -21,7 +21,7 @@ export async function findFormerNamesInCode(
   const toFile = (whole = ''): string => path.relative(root, whole).replaceAll('\\', '/');
   const api = new API({ cwd: root });
   try {
-    const snapshot = await api.updateSnapshot({ openProjects: [path.join(root, project)] });
+    const snapshot = await api.createSnapshot({ openProjects: [path.join(root, project)] });
     const found = (await snapshot.getProjects()[0]?.program.getSuggestionDiagnostics()) ?? [];
     return found.flatMap(({ fileName, pos, end, reportsDeprecated, relatedInformation = [] }) => {
       const file = toFile(fileName);

@@ -5,8 +5,8 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { API, SignatureKind, SymbolFlags } from 'typescript/unstable/sync';
-import type { Checker, Project, Symbol as NamedThing, Type } from 'typescript/unstable/sync';
+import { API, SignatureKind, SymbolFlags } from 'typescript/sync';
+import type { Checker, Project, Symbol as NamedThing, Type } from 'typescript/sync';
 
 /** Maps a member name or path segment to its type. */
 type Members = ReadonlyMap<string, () => Type | undefined>;
@@ -48,7 +48,10 @@ const readImports = (root: string): Readonly<Record<string, string>> =>
 /** Lists the public modules: the `#` import aliases and the files listed in docs/public.md. */
 function listPublicModules(root: string): string[] {
   const { '#course/*': hasSuites, ...imports } = readImports(root);
-  const files = fs.readdirSync(path.join(root, 'solutions')).flatMap((lab) => {
+  const labs = fs
+    .readdirSync(path.join(root, 'solutions'))
+    .filter((name) => name.startsWith('lab'));
+  const files = labs.flatMap((lab) => {
     const ofSuites = [`solutions/${lab}`, `grader/labs/${lab}/mutants/shared`];
     const folders = [`labs/${lab}`, ...(hasSuites ? ofSuites : [])];
     return [...folders.flatMap((one) => listSources(root, one)), `labs/${lab}/plays/define.ts`];
@@ -101,7 +104,7 @@ function listExports({ program, checker }: Project, root: string, module: string
 function withProject<T>(root: string, use: (project: Project) => T): T {
   const api = new API({ cwd: root });
   try {
-    const snapshot = api.updateSnapshot({ openProjects: [path.join(root, 'tsconfig.json')] });
+    const snapshot = api.createSnapshot({ openProjects: [path.join(root, 'tsconfig.json')] });
     const [project] = snapshot.getProjects();
     if (!project) throw new Error(`${root} has no tsconfig.json`);
     return use(project);
