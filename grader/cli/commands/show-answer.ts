@@ -2,20 +2,21 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { writeAnswerCopy } from '../../engine/answers/answer-copy.ts';
 import { describeHiddenImports } from '../../engine/answers/answer-page.ts';
-import { readAnswers, type Answer } from '../../engine/answers/answers.ts';
+import { readAnswers, type Answer, type ProgramFiles } from '../../engine/answers/answers.ts';
 import {
   buildAnswerFiles,
   findAnswer,
   formatAnswerCommand,
   nameAnswer,
 } from '../../engine/answers/find-answer.ts';
+import { buildFinishedProgram } from '../../engine/answers/last-answer.ts';
 import { quoteForShell } from '../../engine/base/quote-for-shell.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { ANSWERS_FOLDER, displayPath, labFolder, ROOT, WORKSPACE } from '../../engine/paths.ts';
 import { describeWriteError } from '../../engine/saved/write-errors.ts';
 import { answerLines } from '../../formats/text/answer-lines.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
-import type { GradeTarget, Lab, Part } from '../../kit/manifest.ts';
+import type { GradeTarget, Lab } from '../../kit/manifest.ts';
 import { toTypedPath } from '../args/typed-path.ts';
 import { createPrinter } from '../terminal/printer.ts';
 
@@ -31,19 +32,29 @@ function resolveLink({ source }: Answer, href: string): string {
 }
 
 /** Git is the only diff tool that students have on every system. */
-function formatCompareCommand(lab: Lab, folder: string, { independent, files }: Part): string {
-  const only = independent && files.length === 1 ? files : [];
+function formatCompareCommand(lab: Lab, folder: string, onlyFile = ''): string {
   const paths = [labFolder(lab), folder].map((top) =>
-    quoteForShell(toTypedPath(path.join(top, ...only))),
+    quoteForShell(toTypedPath(path.join(top, onlyFile))),
   );
   // The filter hides the files that only the lab has, such as its assignment and tests.
-  return `git diff --no-index ${only.length > 0 ? '' : '--diff-filter=AM '}${paths.join(' ')}`;
+  return `git diff --no-index ${onlyFile ? '' : '--diff-filter=AM '}${paths.join(' ')}`;
 }
 
-/** Writes the answer's program, and returns the lines that say what to do with it. */
-function offerProgram(lab: Lab, answer: Answer, style: TerminalStyle): string[] {
-  const name = nameAnswer(lab, answer);
-  const files = buildAnswerFiles(lab, answer);
+type Offer = {
+  /** The name of the copy's folder, and of what to grade, such as `lab3b2`. */
+  readonly name: string;
+  readonly files: ProgramFiles;
+  /** What the message calls the program. */
+  readonly subject: string;
+  /** The one file to compare, if the others belong to different parts. */
+  readonly onlyFile?: string | undefined;
+  /** Lines to print after the commands. */
+  readonly more?: readonly string[];
+};
+
+/** Writes a program, and returns the lines that say what to do with it. */
+function offerProgram(lab: Lab, offer: Offer, style: TerminalStyle): string[] {
+  const { name, files, subject, onlyFile, more = [] } = offer;
   const wrap = (text: string): string[] => wrapText(text, style.width);
   let folder: string;
   try {
@@ -57,18 +68,42 @@ function offerProgram(lab: Lab, answer: Answer, style: TerminalStyle): string[] 
   const kept =
     `Your earlier copy, ${displayPath(ANSWERS_FOLDER)}/${name}, has been edited or is from an ` +
     'older version of the course. It was left unchanged.';
-  const what = answer.part.independent ? 'for part' : 'as of step';
   return [
-    ...wrap(`The program ${what} ${answer.id} is in ${displayPath(folder)}.`),
+    ...wrap(`${subject} is in ${displayPath(folder)}.`),
     ...(path.basename(folder) === name ? [] : wrap(kept).map(style.yellow)),
     '',
     'To compare your code with it:',
-    `  ${formatCompareCommand(lab, folder, answer.part)}`,
+    `  ${formatCompareCommand(lab, folder, onlyFile)}`,
     "To grade it, which doesn't count as progress:",
     `  npm run grade ${name} -- --entry ${displayPath(folder)}`,
-    'To back up your files and continue from this answer:',
-    `  npm run reset ${name} -- --answer`,
+    ...more,
   ];
+}
+
+function createAnswerOffer(lab: Lab, answer: Answer): Offer {
+  const name = nameAnswer(lab, answer);
+  const { independent, files } = answer.part;
+  return {
+    name,
+    files: buildAnswerFiles(lab, answer),
+    subject: `The program ${independent ? 'for part' : 'as of step'} ${answer.id}`,
+    onlyFile: independent && files.length === 1 ? files[0] : undefined,
+    more: [
+      'To back up your files and continue from this answer:',
+      `  npm run reset ${name} -- --answer`,
+    ],
+  };
+}
+
+/** Writes and names the program that the answers build for a lab's required parts, if they do. */
+export function showPlainProgram(lab: Lab): void {
+  const required = lab.parts.filter(({ challenge }) => !challenge);
+  const files = buildFinishedProgram(lab, required);
+  if (!files) return;
+  const style = detectStyle();
+  const scope = required.length < lab.parts.length ? ', without the challenges,' : '';
+  const subject = `Read this first: the plain program that the worked answers build${scope}`;
+  createPrinter(style)(...offerProgram(lab, { name: lab.id, files, subject }, style), '');
 }
 
 /** Prints a step's worked answer, or lists the answers of a part. @throws UsageError */
@@ -82,7 +117,7 @@ export function showAnswer(target: GradeTarget): void {
     print(style.bold('The whole program'), '');
     const imports = describeHiddenImports(answer.page);
     if (imports !== undefined) print(...wrapText(imports, style.width), '');
-    print(...offerProgram(lab, answer, style));
+    print(...offerProgram(lab, createAnswerOffer(lab, answer), style));
     return;
   }
   const ofPart = readAnswers(lab).filter((listed) => listed.part.id === part?.id);

@@ -228,12 +228,12 @@ export const STUDENT_COMMANDS = {
     ],
   }),
   solution: declareCommand({
-    purpose: "Show a worked answer or a lab's reference solution.",
+    purpose: "Show a worked answer or a whole lab's solutions.",
     needs: 'labs',
     examples: [
       ['lab3b2', "one step's answer, and the program up to that step"],
       ['lab3b', 'list the answers for Part B'],
-      ['lab1', 'put the solution and its debrief in solutions/'],
+      ['lab1', 'the plain program, the reference and its debrief'],
     ],
   }),
   init: declareCommand({

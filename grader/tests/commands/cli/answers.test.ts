@@ -144,6 +144,34 @@ test("the answer is shown even if its program can't be written", async () => {
   expect(out).not.toContain('--entry');
 });
 
+test('a whole lab names the plain program first, and never overwrites a file', async () => {
+  const own = course.read(CLIENT);
+  const out = await run('solution lab1');
+  expect(out).toMatch(/^Read this first[^]*answers\/lab1\.\n[^]*is in solutions\/lab1-rpc\./);
+  for (const [file, text] of buildProgramAfter(lab1, 'D4'))
+    expect(course.read(`.grades/answers/lab1/${file}`)).toBe(text);
+
+  course.write('.grades/answers/lab1/client.ts', '// Mine.\n');
+  const command = findCommand(await run('solution lab1'), 'grade');
+  expect(command).toBe('grade lab1 -- --entry .grades/answers/lab1-2');
+  expect(await run(`${command} --seeds 1`)).toMatch(/RPC: ([1-9]\d*)\/\1\b/);
+  expect(course.read('.grades/answers/lab1/client.ts')).toBe('// Mine.\n');
+  expect(course.read(CLIENT)).toBe(own);
+});
+
+test('the plain program has every independent part', async () => {
+  await run('solution lab7');
+  for (const file of findLab('lab7').parts.flatMap(({ files }) => files))
+    expect(course.read(`.grades/answers/lab7/${file}`)).not.toContain('todo(');
+});
+
+test("the plain program needs every required answer, but no challenge's", async () => {
+  fs.rmSync(course.path('solutions/lab2-mapreduce/steps/e1.md'));
+  expect(await run('solution lab2')).toMatch(/^Read this first/);
+  fs.rmSync(course.path('solutions/lab2-mapreduce/steps/d2.md'));
+  expect(await run('solution lab2')).toMatch(/^The reference solution is in/);
+});
+
 test('class similar notices a copy of the answers, and lists it once', async () => {
   fs.mkdirSync(course.path('class/eve'), { recursive: true });
   for (const [file, text] of buildProgramAfter(lab1, 'B4')) course.write(`class/eve/${file}`, text);
@@ -170,6 +198,6 @@ test('without the solutions nothing offers an answer, even if a merge adds the p
     if (!file.includes('/steps/')) fs.rmSync(course.path(`solutions/${file}`));
   for (const command of ['hint lab1a4', 'grade lab1a2', 'help', 'help reset', 'help solution'])
     expect(await run(command)).not.toMatch(/worked answer|npm run solution/);
-  for (const command of ['solution lab1a3', 'reset lab1a3 --answer --yes'])
+  for (const command of ['solution lab1', 'solution lab1a3', 'reset lab1a3 --answer --yes'])
     expect(await run(command, 2)).toContain('Your instructor has left');
 });

@@ -79,7 +79,7 @@ const TERM_DECISIONS = `submission,students,note,lab,due,points,handed in
 /** @returns the files written, except those that `suite new` puts in `released/` */
 export async function writeUserFiles(root: string): Promise<string[]> {
   const files: UserFiles = new Map();
-  for (const lab of list(root, 'solutions')) {
+  for (const lab of list(root, 'solutions').filter((name) => name.startsWith('lab'))) {
     addProgram(files, root, lab);
     addTestsAndPlays(files, root, lab);
     addScenarios(files, root, lab);
