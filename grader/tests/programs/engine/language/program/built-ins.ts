@@ -55,7 +55,7 @@ export function useNewerBuiltIns(): unknown[] {
     [new WeakMap().getOrInsertComputed({}, () => 2), 2],
     [Error.isError(new TypeError('a')), true],
     [Uint8Array.fromHex('cafe').toBase64(), 'yv4='],
-    [[...Iterator.concat([1], [2])].join(), '1,2'],
+    [Iterator.concat([1], [2]).toArray().join(), '1,2'],
     [[...Iterator.zip([[1], [2]])].join(), '1,2'],
     [Math.sumPrecise([1e20, 0.1, -1e20]), 0.1],
     [JSON.stringify({ raw, rawJSON: 1 }), '{"raw":9007199254740993,"rawJSON":1}'],
