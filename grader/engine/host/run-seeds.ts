@@ -106,7 +106,8 @@ class SeedTally {
       this.#failures.push(this.hasFailure ? { ...rerun, tail: [] } : rerun);
     }
 
-    if (this.#task.tracesPasses && rerun) this.#lastTrace = rerun;
+    // A violation's trace is in `#failures`, and a second copy could make the result too large.
+    if (this.#task.tracesPasses && rerun && rerun.run.verdict !== 'fail') this.#lastTrace = rerun;
   }
 
   toResult(

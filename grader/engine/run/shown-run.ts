@@ -26,3 +26,9 @@ export function shownRun({ violation, trace, shrunkRun }: FailureDetails): Shown
     faultyMessages: shrunkRun?.faultyMessages,
   };
 }
+
+/** A seed's cases describe its original run. Shrinking may have removed the faults they name. */
+export function listShownCases({ cases = [], shrunkRun }: FailureDetails): readonly string[] {
+  const isOriginal = !shrunkRun || ['put-off', 'not-possible'].includes(shrunkRun.end);
+  return isOriginal ? cases : [];
+}

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { formatValues } from '../../../engine/recording/turn-listing.ts';
-import { shownRun } from '../../../engine/run/shown-run.ts';
+import { listShownCases, shownRun } from '../../../engine/run/shown-run.ts';
 import { faultLines } from '../../../formats/text/fault-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 
@@ -124,6 +124,12 @@ function checkExcerpts(excerpts, recording) {
   });
 }
 
+function checkCases(graded, replayed) {
+  const cases = [graded, replayed].flatMap(listShownCases);
+  const isShrunk = graded.shrunkRun.runs > 0;
+  return isShrunk ? cases.map((name) => `shrinking may have removed the case "${name}"`) : [];
+}
+
 /**
  * @param graded the `failure` of a grade, with its shrunk run and its excerpts
  * @param replayed the `failure` of the replay, whose trace has every event
@@ -138,6 +144,7 @@ export function findFalseStatements(graded, replayed, recording, labels) {
       ? []
       : ['the replay has another violation']),
     ...(said === repeated ? [] : [`grade says "${said}", but replay says "${repeated}"`]),
+    ...checkCases(graded, replayed),
     ...(recording ? checkExcerpts(graded.code, recording) : []),
   ];
   if (events.length < eventCount) return differences;
