@@ -3,6 +3,7 @@ import type { GradedScenario } from '../grading/score.ts';
 import { ASSERTION } from '../grading/verdict.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
 import type { Program } from '../programs/submission.ts';
+import type { CodeChanges } from './code-changes.ts';
 import { selectReportCode } from './code-excerpts.ts';
 import { findEvidenceLines } from './evidence.ts';
 import { recordExecution, type RecordingScope } from './record-execution.ts';
@@ -12,12 +13,13 @@ import type { Recording } from './recording.ts';
 export function withEvidence(
   graded: GradedScenario,
   recording: Recording | undefined,
+  changes?: CodeChanges,
 ): GradedScenario {
   const { failure } = graded;
   const violation = failure?.shrunkRun ? failure.shrunkRun.run.violation : failure?.violation;
   if (!failure || !violation || !recording || violation.rule === ASSERTION) return graded;
   const evidenceLines = findEvidenceLines(recording, violation.proof);
-  const code = selectReportCode(recording, violation);
+  const code = selectReportCode(recording, violation, changes);
   const { failedCalls } = recording;
   return { ...graded, failure: { ...failure, evidenceLines, code, failedCalls } };
 }
@@ -31,6 +33,7 @@ export async function addEvidence(
   program: Program,
   runner: Pick<TaskRunner, 'run'>,
   scope: Exclude<RecordingScope, 'whole'>,
+  changes?: CodeChanges,
 ): Promise<GradedScenario> {
   const { shrunkRun, trace: original, violation } = graded.failure ?? {};
   if (graded.verdict !== 'fail' || !violation || !original || original.isUntraced) return graded;
@@ -46,7 +49,7 @@ export async function addEvidence(
     recordShrunk(),
     isOriginalShown ? recordExecution(runner, program, rerun, original.run, scope) : undefined,
   ]);
-  const result = withEvidence(graded, shrunkRun ? shrunkRecording : originalRecording);
+  const result = withEvidence(graded, shrunkRun ? shrunkRecording : originalRecording, changes);
   if (scope === 'proof' || !result.failure) return result;
   const recordings = { shrunkRun: shrunkRecording, trace: originalRecording };
   return { ...result, failure: { ...result.failure, recordings } };

@@ -1,5 +1,7 @@
 /** Selects the student's code for a report and its hints. It never guesses where the bug is. */
 import type { Millis, NodeId } from '#harness';
+import { findChangedFunction } from './changed-function.ts';
+import type { CodeChanges } from './code-changes.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import { describeFrame, listFunctionRuns, type FunctionRun } from './function-runs.ts';
 import type { Effect, Recording, Turn } from './recording.ts';
@@ -11,7 +13,8 @@ export type CodeExcerpt = {
   readonly at: Millis;
   /** The message, call or startup event that the node was handling. Undefined for a timer. */
   readonly event: string | undefined;
-  readonly relation: Relation;
+  /** Why the code is shown. `changed` means that it has changed since the student's last pass. */
+  readonly relation: Relation | 'changed';
   /** Whether an earlier excerpt has all of these lines, possibly with other values. */
   readonly isRepeated?: boolean;
   /** The action that makes this code relevant, such as "replied" or "wrote to this.log". */
@@ -21,6 +24,8 @@ export type CodeExcerpt = {
   /** The function that handled the event or performed the action. Unset if there are `frames`. */
   readonly main: FunctionRun | undefined;
   readonly helpers: readonly FunctionRun[];
+  /** How many more functions ran, in earlier labs. */
+  readonly unlistedCount?: number;
 };
 
 const MAX_FRAMES = 3;
@@ -35,12 +40,19 @@ const countValues = ({ lines }: FunctionRun): number => lines.filter(({ values }
 const findLongest = (runs: readonly FunctionRun[]): FunctionRun | undefined =>
   runs.toSorted((a, b) => countValues(b) - countValues(a))[0];
 
+type ShownCode = Pick<CodeExcerpt, 'main' | 'frames'>;
+
+const listShown = ({ main, frames }: ShownCode): readonly FunctionRun[] => (main ? [main] : frames);
+
+const omitShown = (runs: readonly FunctionRun[], code: ShownCode): FunctionRun[] =>
+  runs.filter((run) => listShown(code).every(({ funcIndex }) => funcIndex !== run.funcIndex));
+
 function createExcerpt(
   recording: Recording,
   [turn, relation]: readonly [Turn, Relation],
   effect: Effect | undefined,
   runs: readonly FunctionRun[],
-): CodeExcerpt {
+): Omit<CodeExcerpt, 'helpers'> {
   const stack = findThrow(turn)?.stack.slice(0, MAX_FRAMES) ?? [];
   const frames = stack.flatMap((frame) => describeFrame(recording, turn, frame) ?? []);
   const onStack = runs.flatMap((run) => {
@@ -56,18 +68,16 @@ function createExcerpt(
   );
   const main =
     frames.length > 0 ? undefined : (caller ?? findLongest([...onStack, ...handlers]) ?? runs[0]);
-  const shown = new Set([main, ...frames].map((run) => run?.funcIndex));
-  const helpers = runs.filter(({ funcIndex }) => !shown.has(funcIndex));
   const action = onStack.length > 0 && effect?.type !== 'probe' ? effect?.verb : undefined;
   const { node, at, cause } = turn;
-  return { node, at, event: cause?.text, relation, action, frames, main, helpers };
+  return { node, at, event: cause?.text, relation, action, frames, main };
 }
 
 /**
  * For an exception, finds an earlier turn in which the same node modified a field that the throwing
  * code uses.
  */
-function findWriter(recording: Recording, thrower: Turn, { frames }: CodeExcerpt): CodeExcerpt[] {
+function findWriter(recording: Recording, thrower: Turn, { frames }: ShownCode): CodeExcerpt[] {
   const listFields = (text: string): string[] => text.match(/\bthis\.#?\w+/g) ?? [];
   const fields = frames.flatMap(({ lines, file }) =>
     lines.toReversed().flatMap(({ text }) => listFields(text).map((field) => ({ field, file }))),
@@ -85,7 +95,8 @@ function findWriter(recording: Recording, thrower: Turn, { frames }: CodeExcerpt
         (run) => run.file === file && run.writes.some(({ name }) => isWrite(name)),
       );
       if (!main || main.name === 'constructor') continue;
-      const [action, helpers] = [`wrote to ${field}`, runs.slice(runs.indexOf(main) + 1)];
+      const action = `wrote to ${field}`;
+      const helpers = runs.filter((run) => run !== main);
       return [
         { node, at, event: cause?.text, relation: 'other', action, frames: [], main, helpers },
       ];
@@ -98,12 +109,13 @@ function findWriter(recording: Recording, thrower: Turn, { frames }: CodeExcerpt
  * repeated only if it ran a line that hasn't been shown yet. Code from earlier labs comes last,
  * unless it threw an exception or broke the rule. For a safety violation in the graded lab, that
  * code is left out, unless there is no other code to show.
- * @param repeatsCited whether to include a cited turn even if all of its lines were already shown
+ * @param isForReport if true, a cited turn is included even if all of its lines were already shown,
+ *   and an excerpt lists all of its helpers, since they may have had other values
  */
 export function* generateExcerpts(
   recording: Recording,
   violation: ViolationEvidence,
-  repeatsCited = false,
+  isForReport = false,
 ): Generator<CodeExcerpt> {
   const seen = new Set<string>();
   const isNew = ({ funcIndex, lines }: FunctionRun): boolean =>
@@ -120,26 +132,25 @@ export function* generateExcerpts(
     if (isLastPass && isSafetyViolation && seen.size > 0) return;
     for (const [turn, relation] of related) {
       const effect = turn.effects.findLast(({ event }) => citedEvents.has(event));
-      const all = listFunctionRuns(recording, turn, effect).filter(
+      const ran = listFunctionRuns(recording, turn, effect);
+      const all = ran.filter(
         (run) => isLastPass || recording.blamesDependency || isInLab(run) || findThrow(turn),
       );
-      const isRepeated = repeatsCited && !isLastPass && relation === 'cited' && !all.some(isNew);
+      const isRepeated = isForReport && !isLastPass && relation === 'cited' && !all.some(isNew);
       const runs = isRepeated ? all : all.filter(isNew);
       if (runs.length === 0) continue;
       for (const { funcIndex, lines } of runs)
         for (const { line } of lines) seen.add(`${funcIndex}:${line}`);
       const excerpt = createExcerpt(recording, [turn, relation], effect, runs);
-      yield { ...excerpt, isRepeated };
+      const helpers = omitShown(isForReport ? all : runs, excerpt);
+      yield { ...excerpt, helpers, isRepeated, unlistedCount: ran.length - all.length };
       if (excerpt.frames.length > 0) yield* findWriter(recording, turn, excerpt);
     }
   }
 }
 
-/** Selects the excerpts for a report: only code that the recording links to the violation. */
-export function selectReportCode(
-  recording: Recording,
-  violation: ViolationEvidence,
-): CodeExcerpt[] {
+/** Selects only code that the recording links to the violation. */
+function selectLinkedCode(recording: Recording, violation: ViolationEvidence): CodeExcerpt[] {
   if (recording.blamesProvidedCode) return [];
   const selected: CodeExcerpt[] = [];
   for (const excerpt of generateExcerpts(recording, violation, true)) {
@@ -148,4 +159,26 @@ export function selectReportCode(
   }
   const newFirst = selected.toSorted((a, b) => Number(!!a.isRepeated) - Number(!!b.isRepeated));
   return newFirst.slice(0, MAX_REPORT_EXCERPTS);
+}
+
+/** Selects a report's excerpts: those linked to the violation, and then any of changed code. */
+export function selectReportCode(
+  recording: Recording,
+  violation: ViolationEvidence,
+  changes?: CodeChanges,
+): CodeExcerpt[] {
+  const linked = selectLinkedCode(recording, violation);
+  if (!changes) return linked;
+
+  const turns = [...relateTurns(recording, violation).keys()];
+  const shown = linked.slice(0, 1).flatMap(listShown);
+  const changed = findChangedFunction(recording, turns, changes, shown);
+  if (!changed) return linked;
+
+  const { node, at, cause } = changed.turn;
+  const code = { main: changed.main, frames: [], helpers: [] };
+  return [
+    ...linked,
+    { node, at, event: cause?.text, relation: 'changed', action: undefined, ...code },
+  ];
 }

@@ -10,6 +10,9 @@ type Limits = readonly [argument: number, result: number];
 const SHORTEST: Limits = [20, 36];
 const LIMITS: readonly Limits[] = [[70, 80], [36, 70], [20, 70], SHORTEST];
 const MAX_CALLS = 60;
+const MAX_ESSENTIAL_ROWS = 3;
+const OMITTED: Binding = { name: '…', values: [] };
+const LABEL = 'Also ran';
 const INDENT = ' '.repeat(6);
 
 const hasResult = ({ results }: FunctionRun): boolean => results.some((one) => one !== 'undefined');
@@ -53,9 +56,8 @@ function fitCall(run: FunctionRun, limits: Limits, room: number): string {
   const lasting = listLasting(run).filter(
     ({ name }, i, all) => all.findLastIndex((other) => other.name === name) === i,
   );
-  const omitted = { name: '…', values: [] };
   const isShorter = lasting.length > 0 && lasting.length < run.writes.length;
-  const brief = isShorter ? { ...run, writes: [omitted, ...lasting] } : run;
+  const brief = isShorter ? { ...run, writes: [OMITTED, ...lasting] } : run;
   const forms = LIMITS.slice(LIMITS.indexOf(limits)).flatMap((one) =>
     [run, brief].map((version) => formatCall(version, one)),
   );
@@ -69,10 +71,10 @@ function fitCall(run: FunctionRun, limits: Limits, room: number): string {
 }
 
 /** Puts as many calls on each row as fit. */
-function packCalls(label: string, calls: readonly string[], width: number): string[] {
+function packCalls(calls: readonly string[], width: number): string[] {
   const wrap = (text: string, indent: string): string[] =>
     stringWidth(indent + text) <= width ? [indent + text] : fitText(text, width, indent);
-  const rows = calls.slice(0, 1).flatMap((call) => wrap(`${label}: ${call}`, '    '));
+  const rows = calls.slice(0, 1).flatMap((call) => wrap(`${LABEL}: ${call}`, '    '));
   for (const call of calls.slice(1)) {
     const joined = `${rows.at(-1)} · ${call}`;
     if (stringWidth(joined) <= width) rows[rows.length - 1] = joined;
@@ -83,49 +85,67 @@ function packCalls(label: string, calls: readonly string[], width: number): stri
 
 /**
  * Ranks a call for omission when the list is too long. Getters are omitted first, then calls with
- * no result, then small functions that run repeatedly. Predicates and calls that change lasting
- * state go last.
+ * no result, then small functions that run repeatedly.
  */
 function getOmissionOrder(run: FunctionRun): number {
-  if (listLasting(run).length > 0) return 4;
   if (run.writes.length > 0) return 3;
   if (run.parameters.length === 0 && run.callCount > 0) return 0;
   if (!hasResult(run)) return 1;
   if (run.callCount > 1 && run.lines.length <= 2) return 2;
-  return run.results.some((result) => result === 'true' || result === 'false') ? 4 : 3;
+  return 3;
 }
+
+const isPredicate = ({ parameters, results }: FunctionRun): boolean =>
+  parameters.length > 0 && results.some((result) => result === 'true' || result === 'false');
+
+/** Replaces a call's writes with an ellipsis. */
+const foldWrites = (run: FunctionRun): FunctionRun =>
+  listLasting(run).length > 0 ? { ...run, writes: [OMITTED] } : run;
 
 /**
  * Lists calls with their arguments, results and writes. If the list exceeds `maxRows`, values are
- * shortened first, and then whole calls are omitted.
+ * shortened first, and then calls are omitted and counted. A call that changed lasting state stays,
+ * even if that takes more rows.
+ * @param unlistedCount how many more functions ran
  */
 export function callLines(
-  label: string,
   runs: readonly FunctionRun[],
   { width }: TerminalStyle,
   maxRows: number,
+  unlistedCount = 0,
 ): string[] {
-  const all = runs.filter(({ isWrapper }) => !isWrapper);
-  let listed = all.slice(0, MAX_CALLS);
+  let listed = runs.filter(({ isWrapper }) => !isWrapper).slice(0, MAX_CALLS);
+  if (listed.length === 0) return [];
   const render = (limits: Limits): string[] => {
     const calls = listed.map((run, i) =>
-      fitCall(run, limits, width - INDENT.length - (i === 0 ? label.length : 0)),
+      fitCall(run, limits, width - INDENT.length - (i === 0 ? LABEL.length : 0)),
     );
-    const more = all.length - listed.length;
-    return packCalls(label, more > 0 ? [...calls, `${more} more`] : calls, width);
+    const more = runs.length + unlistedCount - listed.length;
+    return packCalls(more > 0 ? [...calls, `${more} more`] : calls, width);
   };
   const complete = LIMITS.map(render).find((rows) => rows.length <= maxRows);
   if (complete) return complete;
-  const byOmission = listed
-    .slice(1)
-    .toSorted(
-      (a, b) =>
-        getOmissionOrder(a) - getOmissionOrder(b) ||
-        formatCall(b, SHORTEST).length - formatCall(a, SHORTEST).length,
-    );
-  for (const omitted of byOmission) {
-    listed = listed.filter((run) => run !== omitted);
-    if (render(SHORTEST).length <= maxRows) break;
-  }
+
+  const byLength = (a: FunctionRun, b: FunctionRun): number =>
+    formatCall(b, SHORTEST).length - formatCall(a, SHORTEST).length;
+  const optional = listed
+    .filter((run) => listLasting(run).length === 0)
+    .toSorted((a, b) => getOmissionOrder(a) - getOmissionOrder(b) || byLength(a, b));
+  const omit = (candidates: readonly FunctionRun[], rows: number): void => {
+    for (const omitted of candidates)
+      if (listed.length > 1 && render(SHORTEST).length > rows)
+        listed = listed.filter((run) => run !== omitted);
+  };
+  omit(
+    optional.filter((run) => !isPredicate(run)),
+    maxRows,
+  );
+
+  // What remains is what the node decided and changed, which is worth a few more rows.
+  const rows = Math.max(maxRows, MAX_ESSENTIAL_ROWS);
+  for (const folded of listed.toSorted(byLength))
+    if (render(SHORTEST).length > rows)
+      listed = listed.map((run) => (run === folded ? foldWrites(run) : run));
+  omit(optional, rows);
   return render(SHORTEST);
 }

@@ -2,12 +2,13 @@ import type { InvolvedFunction } from '../../engine/recording/involved-functions
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 const MAX_ROWS = 3;
+const SEE_MORE = 'Replay with --code for more.';
 const STUCK = 'Stuck? npm run hint';
 /** Only the first functions get a location, which leaves room for the names of more. */
 const MAX_LOCATED = 2;
 
 /**
- * Names the functions that ran in a failure. A report ends with this, because its code excerpts
+ * Names the functions nearest to a failure. A report ends with this, because its code excerpts
  * have usually scrolled off the screen.
  */
 export function involvedCodeLines(
@@ -22,7 +23,7 @@ export function involvedCodeLines(
   const format = (count: number): string[] => {
     const more = count < names.length ? ` and ${names.length - count} more` : '';
     const rows = wrapText(
-      `Code in this failure: ${names.slice(0, count).join(', ')}${more}.`,
+      `Code in this failure: ${names.slice(0, count).join(', ')}${more}. ${SEE_MORE}`,
       width,
     );
     if (!hasHints) return rows;

@@ -169,11 +169,9 @@ export async function replaceProgram(
     if (isConfirmed) await recordProgress(course.lab, progress);
     // The next experiment starts from this version, even if a newer one has passed.
     if (passing && backup)
-      savePassingVersion(
-        course.lab,
-        readProgramBytes(course.lab, backup.folder),
-        hashLabCode(course.lab),
-      );
+      savePassingVersion(course.lab, readProgramBytes(course.lab, backup.folder), {
+        codeHash: hashLabCode(course.lab),
+      });
   } catch (error) {
     print(
       `Your progress could not be updated: ${describeWriteError(error)}.`,

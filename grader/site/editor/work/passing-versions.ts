@@ -8,6 +8,8 @@ export type PassingVersion = {
   readonly time: number;
   readonly steps: readonly string[];
   readonly files: Files;
+  /** See is-attempt.ts. */
+  readonly isAttempt?: boolean;
 };
 
 const GREEN = 'green:';
@@ -49,11 +51,17 @@ export class PassingVersions {
     return this.list().find((one) => one.lab === lab && one.steps.includes(step));
   }
 
+  findLastPass(lab: string): PassingVersion | undefined {
+    return this.list().find((version) => version.lab === lab && !version.isAttempt);
+  }
+
   keep(version: PassingVersion): void {
     const key = keyOf(version);
-    const before = this.list().find((one) => keyOf(one) === key)?.steps ?? [];
-    const steps = [...new Set([...before, ...version.steps])].toSorted();
-    this.#storage.set(key, JSON.stringify({ ...version, steps }));
+    const before = this.list().find((one) => keyOf(one) === key);
+    const steps = [...new Set([...(before?.steps ?? []), ...version.steps])].toSorted();
+    // Code that has passed once stays a pass, even if it then fails the next step.
+    const isAttempt = version.isAttempt && (before ?? version).isAttempt;
+    this.#storage.set(key, JSON.stringify({ ...version, steps, isAttempt }));
     // If the snapshot didn't fit, drop it so that it doesn't block saving the next edit.
     this.#storage.cancel(key);
     this.#makeRoom();

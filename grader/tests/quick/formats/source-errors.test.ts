@@ -64,7 +64,9 @@ test('the list of code has at most three rows, and counts the functions that it 
   }));
   const lines = involvedCodeLines(functions, true, style);
   const [, last, more] =
-    /f(\d+) and (\d+) more\. Stuck\? npm run hint$/.exec(lines.join(' ')) ?? [];
+    /f(\d+) and (\d+) more\. Replay with --code for more\. Stuck\? npm run hint$/.exec(
+      lines.join(' '),
+    ) ?? [];
   expect([lines.length, Number(last) + 1 + Number(more)]).toEqual([3, 99]);
   expect(lines[0]).toContain('f0 (a.ts:7), f1 (a.ts:7), f2, ');
 });

@@ -35,8 +35,10 @@ function select(
     ...changes,
   };
   const violation = { node: 'n1', at, proof };
+  const excerpts = selectReportCode(recording, violation);
   return {
-    report: selectReportCode(recording, violation).map(({ main }) => main?.name),
+    helpers: excerpts.map(({ helpers }) => helpers.map(({ name }) => name)),
+    report: excerpts.map(({ main }) => main?.name),
     hints: [...generateExcerpts(recording, violation)].map(({ main }) => main?.name),
   };
 }
@@ -49,7 +51,7 @@ const STEPS: Step[] = [
 ];
 
 test('a report has the handler and the sender, and hints continue with the blamed node', () => {
-  expect(select(STEPS)).toEqual({
+  expect(select(STEPS)).toMatchObject({
     report: ['handle', 'send'],
     hints: ['handle', 'send', 'earlier', 'unrelated'],
   });
@@ -93,15 +95,37 @@ test('a stall shows the code behind a repeated refusal, and an unusual one comes
   expect(report(1)).toEqual(['retry', 'redirect']);
 });
 
-test("a cited event comes before the code behind a client's earlier result", () => {
+const visiting = (...sites: number[]) => sites.map((site) => ({ site, count: 1, values: [] }));
+
+test("a stall shows the node's retry loop, and not a healthy node's last work", () => {
   const steps = [
-    { node: 'n2', name: 'append' },
-    { node: 'n1', name: 'route', sender: 0, effects: causing('appended', 'return', 1) },
-    { node: 'n3', name: 'install', effects: causing('installed', 'send', 2) },
+    { node: 'w1', name: 'runMap' },
+    { node: 'n1', name: 'retry', visits: visiting(1, 2), effects: causing('ping', 'send', 1) },
+    { node: 'n1', name: 'poll', visits: visiting(3, 4) },
   ];
-  const proof = [
-    { node: 'n1', at: 1, event: 'appended' },
-    { node: 'n3', at: 2, event: 'installed' },
+  const sites = ['statement', 'resume', 'wait', 'resume', 'wait'].map((kind, i) => ({
+    kind,
+    funcIndex: Math.ceil(i / 2),
+    line: 1,
+  }));
+  const { report } = select(steps, { isStuck: true, sites }, 9, [{ node: 'w1', at: 0 }]);
+  expect(report).toEqual(['retry', 'poll']);
+});
+
+test('a node that sends too much is shown sending, even if other code is longer', () => {
+  const steps = [
+    { node: 'n1', name: 'other', visits: visiting(0, 1) },
+    { node: 'n1', name: 'flood', effects: causing('ping', 'send', 1) },
   ];
-  expect(select(steps, {}, 9, proof).report).toEqual(['install', 'route', 'append']);
+  const proof = [{ node: 'n1', at: 1, event: 'ping' }];
+  expect(select(steps, { isStuck: true }, 1, proof).report).toEqual(['flood']);
+});
+
+test('an excerpt lists a helper even if an earlier excerpt ran the same lines', () => {
+  const steps = [
+    { node: 'n3', name: 'setBallot' },
+    { node: 'n2', name: 'campaign', visits: visiting(1, 0) },
+    { node: 'n1', name: 'vote', visits: visiting(2, 0), sender: 1 },
+  ];
+  expect(select(steps).helpers).toEqual([['setBallot'], ['setBallot']]);
 });

@@ -1,0 +1,47 @@
+/** Finds what a node was doing while it made no progress. A *turn* is its handling of one event. */
+import { findTurnsAt, type ViolationEvidence } from './evidence.ts';
+import type { ProbeSite, Recording, Turn } from './recording.ts';
+
+/** Whether something failed to happen, as opposed to the node doing something too soon or often. */
+export function isStall(recording: Recording, violation: ViolationEvidence): boolean {
+  const citedEvents = new Set(violation.proof.map(({ event }) => event));
+  const hasActed = findTurnsAt(recording, violation).some(({ effects }) =>
+    effects.some(({ type, event }) => type !== 'return' && citedEvents.has(event)),
+  );
+  return recording.isStuck && !hasActed;
+}
+
+/** Lists the distinct sites that ran, outside earlier labs unless the rule is theirs. */
+const listSites = (recording: Recording, { visits }: Turn): ProbeSite[] =>
+  [...new Set(visits.flatMap(({ site }) => recording.sites[site] ?? []))].filter(
+    ({ funcIndex }) =>
+      recording.blamesDependency || !recording.functions[funcIndex]?.isInDependency,
+  );
+
+/** Whether the code resumed after an `await`, and reached one again. */
+const isLoopPass = (sites: readonly ProbeSite[]): boolean =>
+  sites[0]?.kind === 'resume' && sites.some(({ kind }) => kind === 'wait');
+
+/** A turn is recent if it's in the stall's second half, or this close to the violation. */
+const MIN_RECENT_MS = 1000;
+
+/**
+ * Returns the last pass through a loop that the stalled node is still running, and then the longest
+ * of its recent turns of any kind. If it has gone quiet, returns its last turn.
+ */
+export function findStalledTurns(recording: Recording, violation: ViolationEvidence): Turn[] {
+  const latestFirst = recording.turns
+    .filter(({ node }) => node === violation.node)
+    .map((turn) => ({ turn, sites: listSites(recording, turn) }))
+    .filter(({ sites }) => sites.length > 0)
+    .toReversed();
+
+  const duration = violation.at - (violation.proof[0]?.at ?? 0);
+  const since = violation.at - Math.max(MIN_RECENT_MS, duration / 2);
+  const recent = latestFirst.filter(({ turn }) => turn.at >= since);
+
+  // A loop that has no effects is probably just polling.
+  const loop = recent.find(({ turn, sites }) => isLoopPass(sites) && turn.effects.length > 0);
+  const [longest] = recent.toSorted((a, b) => b.sites.length - a.sites.length);
+  return [loop, longest ?? latestFirst[0]].flatMap((found) => found?.turn ?? []);
+}
