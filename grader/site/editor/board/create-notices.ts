@@ -1,6 +1,6 @@
 /** Tells the player what their moves have done to the program. */
 import { button, html } from '../../../viewer/page/dom.ts';
-import type { Finding, OwnBoard } from '../../game/own/own-board.ts';
+import type { Finding, Position } from '../../game/own/position.ts';
 import type { BoardHost } from './board-host.ts';
 import type { BoardAnswer } from './board-messages.ts';
 import { createPlace } from './turn-list.ts';
@@ -21,7 +21,7 @@ function createHarm(harm: Finding): HTMLElement {
 }
 
 /** After its move, a warning shrinks to one line, to leave room for the messages. */
-function createWarning(warning: Finding, { harm, played }: OwnBoard): HTMLElement {
+function createWarning(warning: Finding, { harm, played }: Position): HTMLElement {
   const { node, headline, text, move } = warning;
   const isNew = move === played;
   const when = move === 0 ? ' before your first move' : ` in move ${move}`;
@@ -51,7 +51,7 @@ function createProblem(answer: BoardAnswer, host: BoardHost, build: () => void):
  * sequence of moves and leave the bug.
  * @param before the board before the edit
  */
-function describeReplay(board: OwnBoard, before: OwnBoard | undefined): string {
+function describeReplay(board: Position, before: Position | undefined): string {
   const { played, skipped, halt } = board;
   const isGone = before?.harm ? !board.harm : before?.warning && !board.warning && !board.harm;
   const moves = `${played} ${played === 1 ? 'move' : 'moves'}`;
@@ -71,7 +71,7 @@ function describeReplay(board: OwnBoard, before: OwnBoard | undefined): string {
 /** @param build builds the code with the full bundler */
 export function createNotices(
   answer: BoardAnswer,
-  beforeEdit: OwnBoard | undefined,
+  beforeEdit: Position | undefined,
   host: BoardHost,
   build: () => void,
 ): HTMLElement[] {

@@ -9,7 +9,7 @@ import { studentEntry } from '../../../engine/paths.ts';
 import { formatLabNames } from '../../../engine/programs/dependency-labs.ts';
 import { readSubmission, type Submission } from '../../../engine/programs/submission.ts';
 import { createBoardPlayer } from '../../game/own/create-board-player.ts';
-import type { CreateOwnLab } from '../../game/own/own-lab.ts';
+import type { CreateBoardLab } from '../../game/own/board-lab.ts';
 import { playBoard, type Problem } from '../../game/own/play-board.ts';
 import type { Files } from '../editor-data.ts';
 import { stripTypes } from '../grading/bundler/strip-types.ts';
@@ -25,7 +25,7 @@ import type {
   ToBoardWorker,
 } from './board-messages.ts';
 
-type PackedBoard = Omit<PackedLab, 'scenarios'> & { readonly createLab: CreateOwnLab };
+type PackedBoard = Omit<PackedLab, 'scenarios'> & { readonly createLab: CreateBoardLab };
 
 const send = (message: FromBoardWorker): void => postMessage(message);
 

@@ -1,10 +1,10 @@
 import type { BoardTask } from '../../../engine/host/board-task.ts';
 import type { TaskContext } from '../../../engine/host/task-context.ts';
-import { formatMove, MAX_MOVES } from './own-board.ts';
-import { OwnGame } from './own-game.ts';
-import type { CreateOwnLab } from './own-lab.ts';
+import { formatMove, MAX_MOVES } from './position.ts';
+import { BoardGame } from './board-game.ts';
+import type { CreateBoardLab } from './board-lab.ts';
 
-type Played = BoardTask & Pick<TaskContext, 'program'> & { readonly game: OwnGame };
+type Played = BoardTask & Pick<TaskContext, 'program'> & { readonly game: BoardGame };
 
 /** Whether the task only adds moves. An interruption changes the move before it. */
 const isContinued = (played: BoardTask, { step, moves }: BoardTask): boolean =>
@@ -17,13 +17,13 @@ const isContinued = (played: BoardTask, { step, moves }: BoardTask): boolean =>
  * Creates a host's handler for board tasks. It keeps the last game running, so that a new move
  * costs the same however many came before it. Anything else replays the game from the start.
  */
-export function createBoardPlayer(createLab: CreateOwnLab): Required<TaskContext>['playBoard'] {
+export function createBoardPlayer(createLab: CreateBoardLab): Required<TaskContext>['playBoard'] {
   let last: Played | undefined;
   return async (task, context) => {
     const { program } = context;
     const before = last?.program === program && isContinued(last, task) ? last : undefined;
     last = undefined;
-    const game = before?.game ?? new OwnGame(context, createLab(task.step), task.step);
+    const game = before?.game ?? new BoardGame(context, createLab(task.step), task.step);
     if (!before) await game.start();
     await game.play(task.moves.slice(before?.moves.length, MAX_MOVES));
     const result = { ...game.readRecording(), board: game.readBoard() };

@@ -13,12 +13,12 @@ import { view } from '../../../labs/lab3-raft/view.ts';
 import type { PictureCard } from '../../figures/run/scene.ts';
 import { createRoles } from '../run/game-lab.ts';
 import type { Verdict } from '../run/play-game.ts';
-import type { CreateOwnLab, OwnCall, OwnLab } from './own-lab.ts';
+import type { CreateBoardLab, CallButton, BoardLab } from './board-lab.ts';
 import { RaftServers } from './raft-servers.ts';
 
 const MAX_ENTRIES = 8;
 
-class RaftLab implements OwnLab {
+class RaftLab implements BoardLab {
   readonly roles = createRoles();
   readonly clients = [];
   readonly stages = { ...view.stages, begun: 'not saved' };
@@ -108,16 +108,16 @@ class RaftLab implements OwnLab {
     return isFields(message) && message['kind'] === 'rpc' ? String(message['method']) : undefined;
   }
 
-  listCalls(node: NodeId): OwnCall[] {
+  listCalls(node: NodeId): CallButton[] {
     const command = `x${this.#writes + 1}`;
-    const write: OwnCall = {
+    const write: CallButton = {
       name: 'write',
       text: 'Write',
       title: `Propose the command ${command} on ${node}`,
       from: 'B2',
       invocation: [node, 'propose', command],
     };
-    const snapshot: OwnCall = {
+    const snapshot: CallButton = {
       name: 'snapshot',
       text: 'Snapshot',
       title: `Make the service on ${node} take a snapshot`,
@@ -139,4 +139,4 @@ class RaftLab implements OwnLab {
   }
 }
 
-export const createLab: CreateOwnLab = (step) => new RaftLab(step);
+export const createLab: CreateBoardLab = (step) => new RaftLab(step);

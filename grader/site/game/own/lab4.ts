@@ -12,7 +12,7 @@ import { view } from '../../../labs/lab4-kv/view.ts';
 import type { PictureCard } from '../../figures/run/scene.ts';
 import { createRoles, SERVERS } from '../run/game-lab.ts';
 import { ClientCalls } from './client-calls.ts';
-import type { CreateOwnLab, Invocation, OwnCall, OwnLab } from './own-lab.ts';
+import type { CreateBoardLab, Invocation, CallButton, BoardLab } from './board-lab.ts';
 import { RaftServers } from './raft-servers.ts';
 
 const CLIENT = 'c1';
@@ -23,8 +23,8 @@ const MAX_ENTRIES = 3;
 /** The first step with a clerk. Before it, the player sends each request to a server. */
 const CLERK_STEP = 'B1';
 
-class KvLab implements OwnLab {
-  readonly roles: OwnLab['roles'];
+class KvLab implements BoardLab {
+  readonly roles: BoardLab['roles'];
   readonly clients = [CLIENT];
   readonly stages = { ...view.stages, begun: 'pending' };
   readonly createPainter = view.createPainter;
@@ -126,9 +126,9 @@ class KvLab implements OwnLab {
     return method === 'RegisterClient' ? 'RegisterClient reply' : undefined;
   }
 
-  listCalls(node: NodeId): OwnCall[] {
+  listCalls(node: NodeId): CallButton[] {
     const append: Operation = { op: 'append', key: KEY, value: `x${this.#appends + 1}.` };
-    const callClerk = (operation: Operation, text: string): OwnCall => ({
+    const callClerk = (operation: Operation, text: string): CallButton => ({
       name: operation.op,
       text,
       title: `Have your clerk ${formatOperation(operation)}`,
@@ -136,7 +136,7 @@ class KvLab implements OwnLab {
       isDisabled: this.#calls.countPending('call') > 0,
       invocation: [CLIENT, 'call', 0, operation, {}],
     });
-    const ask = (operation: Operation, text: string): OwnCall => ({
+    const ask = (operation: Operation, text: string): CallButton => ({
       name: operation.op,
       text,
       title: `Send “${formatOperation(operation)}” from ${CLIENT} to ${node}, without a clerk`,
@@ -150,4 +150,4 @@ class KvLab implements OwnLab {
   }
 }
 
-export const createLab: CreateOwnLab = (step) => new KvLab(step);
+export const createLab: CreateBoardLab = (step) => new KvLab(step);

@@ -1,7 +1,7 @@
 /** Plays "Break it" on a program by looking at the board and pressing its buttons. */
 import { createDice } from '#harness';
 import type { BoardMove } from '../../../engine/host/board-task.ts';
-import { formatMove, type OwnBoard, type OwnOffer } from '../../../site/game/own/own-board.ts';
+import { formatMove, type Position, type MoveButton } from '../../../site/game/own/position.ts';
 import type { PlayedBoard } from '../../../site/game/own/play-board.ts';
 import type { PlayMoves } from '../../../tools/bench/board.ts';
 
@@ -21,7 +21,7 @@ export class BoardPlayer {
   }
 
   get board() {
-    return this.played.board as OwnBoard;
+    return this.played.board as Position;
   }
 
   get isOver() {
@@ -32,11 +32,11 @@ export class BoardPlayer {
     return this.board.flights.filter(({ state }) => state === 'flying');
   }
 
-  listOffers(): OwnOffer[] {
+  listOffers(): MoveButton[] {
     const { nodeOffers, linkOffers, flights, saveOffers } = this.board;
     const next = this.flying.length > 0 ? [{ text: 'Next', title: '', move: { do: 'next' } }] : [];
     return [
-      ...(next as OwnOffer[]),
+      ...(next as MoveButton[]),
       ...Object.values(nodeOffers).flat(),
       ...Object.values(linkOffers),
       ...flights.flatMap(({ offers }) => offers),
@@ -60,7 +60,7 @@ export class BoardPlayer {
   }
 
   card(node: string) {
-    return this.board.cards.find((card) => card.node === node) as OwnBoard['cards'][number];
+    return this.board.cards.find((card) => card.node === node) as Position['cards'][number];
   }
 
   hasChip(node: string, text: string, stage: string) {

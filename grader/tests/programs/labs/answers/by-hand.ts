@@ -1,5 +1,5 @@
 /** The moves in the keys of notes/questions.md, in the page's words, and the harm that they do. */
-import { formatMove } from '../../../../site/game/own/own-board.ts';
+import { formatMove } from '../../../../site/game/own/position.ts';
 import { openBoard } from '../../../../tools/bench/board.ts';
 import { BoardPlayer } from '../../../support/site/board-player.ts';
 

@@ -15,7 +15,7 @@ export type Message = {
 /** The simulator's number for a copy that was held back. */
 const HELD_COPY = 2;
 
-export class OwnNetwork {
+export class ManualNetwork {
   /** The messages that are in flight or held, and those that arrived or were lost in this move. */
   messages: Message[] = [];
   readonly cuts = new Set<string>();

@@ -6,7 +6,7 @@ import type { PictureCard, Scene } from '../../figures/run/scene.ts';
 
 export const MAX_MOVES = 300;
 
-export type OwnOffer = {
+export type MoveButton = {
   readonly text: string;
   readonly title: string;
   readonly move: BoardMove;
@@ -35,17 +35,17 @@ export type Halt = {
   readonly step?: string | undefined;
 };
 
-export type OwnBoard = Pick<LabView, 'stages'> & {
+export type Position = Pick<LabView, 'stages'> & {
   readonly nodes: readonly NodeId[];
   readonly cards: readonly PictureCard[];
   readonly down: readonly NodeId[];
   readonly cuts: readonly string[];
-  readonly flights: readonly (Scene['flights'][number] & { offers: readonly OwnOffer[] })[];
-  readonly nodeOffers: Readonly<Record<NodeId, readonly OwnOffer[]>>;
+  readonly flights: readonly (Scene['flights'][number] & { offers: readonly MoveButton[] })[];
+  readonly nodeOffers: Readonly<Record<NodeId, readonly MoveButton[]>>;
   /** Keyed by `nameLink`. */
-  readonly linkOffers: Readonly<Record<string, OwnOffer>>;
+  readonly linkOffers: Readonly<Record<string, MoveButton>>;
   /** One offer for each save in the last move. Its title describes the save. */
-  readonly saveOffers: readonly OwnOffer[];
+  readonly saveOffers: readonly MoveButton[];
   /** What happened in the last move. */
   readonly story: string;
   /** The step that a call is waiting for, if a button is disabled for that reason. */

@@ -7,7 +7,7 @@ import type { Verdict } from '../run/play-game.ts';
 export type Invocation = readonly [node: NodeId, method: string, ...args: Plain[]];
 
 /** A button that makes a call as a client. */
-export type OwnCall = {
+export type CallButton = {
   readonly name: string;
   readonly text: string;
   readonly title: string;
@@ -21,7 +21,7 @@ export type OwnCall = {
  * Adapts a lab to one game on a student's program. It may rely only on what the assignment
  * requires of every program, since the student chooses the design.
  */
-export type OwnLab = Pick<LabView, 'stages' | 'createPainter'> & {
+export type BoardLab = Pick<LabView, 'stages' | 'createPainter'> & {
   readonly roles: Readonly<Record<NodeId, Plain>>;
   /** The nodes that make calls. `roles` needn't have all of them. */
   readonly clients: readonly NodeId[];
@@ -32,7 +32,7 @@ export type OwnLab = Pick<LabView, 'stages' | 'createPainter'> & {
   describe(node: NodeId): PictureCard;
   /** A message's short name, if it has one. */
   nameMessage(message: Plain): string | undefined;
-  listCalls(node: NodeId): readonly OwnCall[];
+  listCalls(node: NodeId): readonly CallButton[];
   /** Whether the node is running an election, which it may retry many times before it gives up. */
   isCandidate?(node: NodeId): boolean;
   /** A harm that the lab's rules would notice late or never. */
@@ -50,4 +50,4 @@ export type OwnLab = Pick<LabView, 'stages' | 'createPainter'> & {
 };
 
 /** @param step the last step that the student has written */
-export type CreateOwnLab = (step: string) => OwnLab;
+export type CreateBoardLab = (step: string) => BoardLab;

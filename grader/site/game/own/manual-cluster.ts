@@ -9,9 +9,9 @@ import { TurnRecorder } from '../../../engine/recording/turn-recorder.ts';
 import { GuardedWorld } from '../../../engine/run/guarded-world.ts';
 import { fireShortTimers } from './fire-short-timers.ts';
 import { MOVE_MS } from './move-time.ts';
-import type { Halt } from './own-board.ts';
-import type { OwnLab } from './own-lab.ts';
-import { OwnNetwork } from './own-network.ts';
+import type { Halt } from './position.ts';
+import type { BoardLab } from './board-lab.ts';
+import { ManualNetwork } from './manual-network.ts';
 
 type NodeHooks = NonNullable<WorldOptions['watchdog']>;
 export type Interruption = Extract<BoardMove, { do: 'interrupt' }>;
@@ -22,9 +22,9 @@ const REACTION: Millis = 200;
 const MAX_EVENTS = 20_000;
 const MAX_TURNS = 300;
 
-export class OwnCluster {
+export class ManualCluster {
   readonly world: GuardedWorld;
-  readonly network: OwnNetwork;
+  readonly network: ManualNetwork;
   /** Has the code that ran in the last move. */
   recorder: TurnRecorder | undefined;
   halt: Halt | undefined;
@@ -40,7 +40,7 @@ export class OwnCluster {
   #lastNode: NodeId = '';
   #crash: { readonly node: NodeId; savesLeft: number } | undefined;
 
-  constructor(context: TaskContext, lab: OwnLab, onEvent: (event: TraceEvent) => void) {
+  constructor(context: TaskContext, lab: BoardLab, onEvent: (event: TraceEvent) => void) {
     const { kit, program, watchdog } = context;
     this.#watchdog = this.#hooks = watchdog;
     this.#onEvent = onEvent;
@@ -61,7 +61,7 @@ export class OwnCluster {
         bindEffect: (perform) => this.#hooks.bindEffect?.(perform) ?? perform,
       },
     });
-    this.network = new OwnNetwork(this.world);
+    this.network = new ManualNetwork(this.world);
     fireShortTimers(this.world, lab.clients);
     for (const [node, role] of Object.entries(lab.roles)) {
       this.world.addNode(node, this.#watchSaves(kit.createBoot(program, role, this.world)), role);

@@ -7,11 +7,11 @@ import type { LabView, Painter } from '../../../viewer/lab-view.ts';
 import { guardView } from '../../../viewer/run/guard-view.ts';
 import { nameLink } from '../../figures/run/run-changes.ts';
 import { describeMove } from './describe-move.ts';
-import { formatMove, type OwnBoard, type OwnOffer } from './own-board.ts';
-import { OwnCluster, type Interruption } from './own-cluster.ts';
-import type { OwnLab } from './own-lab.ts';
-import type { Message } from './own-network.ts';
-import { OwnOffers } from './own-offers.ts';
+import { formatMove, type Position, type MoveButton } from './position.ts';
+import { ManualCluster, type Interruption } from './manual-cluster.ts';
+import type { BoardLab } from './board-lab.ts';
+import type { Message } from './manual-network.ts';
+import { MoveButtons } from './move-buttons.ts';
 import { Referee } from './referee.ts';
 
 /** Limits on what happens by itself in one move, for programs that never fall silent. */
@@ -23,25 +23,25 @@ const MAX_FLIGHTS = 60;
 const MAX_SAVES = 8;
 const MAX_SENTENCES = 6;
 
-export class OwnGame {
+export class BoardGame {
   readonly #context: TaskContext;
-  readonly #lab: OwnLab;
+  readonly #lab: BoardLab;
   readonly #step: string;
   /** The lab's cards and sentences, made safe for a program's malformed data. */
   readonly #view: LabView<readonly string[]>;
   readonly #paint: Painter;
   readonly #colours = new Map<number, number | undefined>();
-  readonly #cluster: OwnCluster;
-  readonly #offers: OwnOffers;
+  readonly #cluster: ManualCluster;
+  readonly #buttons: MoveButtons;
   readonly #referee: Referee;
   #played = 0;
   #skipped = 0;
-  #story: string[] = [];
+  #narration: string[] = [];
   /** The saves of the last move, unless it was interrupted already. */
   #saves: EventOf<'save'>[] = [];
 
   /** @param step the last step that the student has written */
-  constructor(context: TaskContext, lab: OwnLab, step: string) {
+  constructor(context: TaskContext, lab: BoardLab, step: string) {
     this.#context = context;
     this.#lab = lab;
     this.#step = step;
@@ -55,8 +55,8 @@ export class OwnGame {
     });
     this.#paint = this.#view.createPainter();
     this.#referee = new Referee(context.kit, lab, step);
-    this.#cluster = new OwnCluster(context, lab, (event) => this.#observe(event));
-    this.#offers = new OwnOffers(this.#cluster, lab, step);
+    this.#cluster = new ManualCluster(context, lab, (event) => this.#observe(event));
+    this.#buttons = new MoveButtons(this.#cluster, lab, step);
   }
 
   get #nodes(): NodeId[] {
@@ -65,17 +65,17 @@ export class OwnGame {
 
   #observe(event: TraceEvent): void {
     this.#referee.observe(event);
-    this.#story.push(...this.#view.follow([], event));
+    this.#narration.push(...this.#view.follow([], event));
     const colour = this.#paint(event);
     if (event.type === 'send') this.#colours.set(event.id, colour);
     if (event.type === 'save') this.#saves.push(event);
     if (event.type === 'drop' && event.why === 'node-down' && !this.#lab.routine)
-      this.#story.push(`A message is lost because ${event.to} is down.`);
+      this.#narration.push(`A message is lost because ${event.to} is down.`);
   }
 
   async start(): Promise<void> {
     const { world } = this.#cluster;
-    this.#story = ['You are the network, and your own code runs on the nodes.'];
+    this.#narration = ['You are the network, and your own code runs on the nodes.'];
     await this.#takeTurn(() => this.#cluster.run(() => this.#nodes.map((n) => world.startNode(n))));
     this.#saves = [];
   }
@@ -88,14 +88,15 @@ export class OwnGame {
       this.#cluster.network.forgetPast();
       this.#saves = [];
       const isPossible = this.#isPossible(move);
-      this.#story = [isPossible ? describeMove(move) : 'The last move is no longer possible.'];
+      this.#narration = [isPossible ? describeMove(move) : 'The last move is no longer possible.'];
       this.#played += crash ? 2 : 1;
       const node = crash && this.#cluster.world.nodes.get(crash.node);
       const saveCount = node?.saveCount ?? 0;
       await this.#takeTurn(async () => (isPossible ? this.#perform(move) : undefined), crash);
       if (!isPossible) this.#skipped++;
       if (!crash) continue;
-      if ((node?.saveCount ?? 0) > saveCount + crash.save) this.#story.push(describeMove(crash));
+      if ((node?.saveCount ?? 0) > saveCount + crash.save)
+        this.#narration.push(describeMove(crash));
       else this.#skipped++;
       this.#saves = [];
       i++;
@@ -120,8 +121,8 @@ export class OwnGame {
     if (move.do === 'cut' || move.do === 'heal')
       return [move.node, ...move.others].every((node) => this.#nodes.includes(node));
     const offers = [
-      ...this.#nodes.flatMap((node) => this.#offers.ofNode(node)),
-      ...this.#findMessages(move).flatMap((message) => this.#offers.ofMessage(message)),
+      ...this.#nodes.flatMap((node) => this.#buttons.ofNode(node)),
+      ...this.#findMessages(move).flatMap((message) => this.#buttons.ofMessage(message)),
     ];
     return offers.some((offer) => !offer.isDisabled && formatMove(offer.move) === formatMove(move));
   }
@@ -143,7 +144,8 @@ export class OwnGame {
     if (move.do === 'timeout') return this.#fireTimer(move.node);
     if (move.do === 'wait') return this.#waitForSave(move.node);
     const messages = move.do === 'next' ? network.listFlying() : this.#findMessages(move);
-    if (move.do === 'next' && messages.length === 0) this.#story.push('No message is in flight.');
+    if (move.do === 'next' && messages.length === 0)
+      this.#narration.push('No message is in flight.');
     return cluster.run(() => {
       for (const message of messages)
         if (move.do === 'lose') network.lose(message);
@@ -161,7 +163,7 @@ export class OwnGame {
 
   #deliver(message: Message): void {
     const { to } = message.send;
-    if (this.#cluster.isUp(to)) this.#story.push(`${to} gets “${this.#label(message).text}”.`);
+    if (this.#cluster.isUp(to)) this.#narration.push(`${to} gets “${this.#label(message).text}”.`);
     this.#cluster.network.deliver(message);
   }
 
@@ -180,7 +182,9 @@ export class OwnGame {
       }
     } else await this.#cluster.fireTimer(node);
     if (hasSent() || this.#cluster.halt) return;
-    this.#story.push(isRoutine ? 'It has nothing to tell a client.' : 'It has nothing to send.');
+    this.#narration.push(
+      isRoutine ? 'It has nothing to tell a client.' : 'It has nothing to send.',
+    );
   }
 
   async #waitForSave(node: NodeId): Promise<void> {
@@ -235,7 +239,7 @@ export class OwnGame {
     };
   }
 
-  #listSaveOffers(): OwnOffer[] {
+  #listSaveOffers(): MoveButton[] {
     const { describeSave } = this.#context.kit.labels;
     const saves = this.#lab.routine ? [] : this.#saves.slice(0, MAX_SAVES);
     return saves.map((event) => {
@@ -249,9 +253,9 @@ export class OwnGame {
     });
   }
 
-  #tellStory(): string {
+  #narrate(): string {
     const { network, halt } = this.#cluster;
-    const sentences = [...new Set(this.#story)].filter(Boolean).slice(0, MAX_SENTENCES);
+    const sentences = [...new Set(this.#narration)].filter(Boolean).slice(0, MAX_SENTENCES);
     const hidden = network.messages.length - MAX_FLIGHTS;
     if (hidden > 0) sentences.push(`${hidden} more messages aren’t shown.`);
     const isIdle = !halt && !this.#referee.harm && network.listFlying().length === 0;
@@ -261,7 +265,7 @@ export class OwnGame {
     return sentences.join(' ');
   }
 
-  #listCards(): OwnBoard['cards'] {
+  #listCards(): Position['cards'] {
     const { harm } = this.#referee;
     return this.#view
       .describeState([], this.#nodes)
@@ -270,7 +274,7 @@ export class OwnGame {
       );
   }
 
-  readBoard(): OwnBoard {
+  readBoard(): Position {
     const nodes = this.#nodes;
     const { network, halt } = this.#cluster;
     const links = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => [a, b] as const));
@@ -283,15 +287,15 @@ export class OwnGame {
       cuts: [...network.cuts],
       flights: network.messages.slice(0, MAX_FLIGHTS).map((message) => {
         const { send, state } = message;
-        const offers = this.#offers.ofMessage(message);
+        const offers = this.#buttons.ofMessage(message);
         return { send, state, isBlocked: false, offers, ...this.#label(message) };
       }),
-      nodeOffers: Object.fromEntries(nodes.map((node) => [node, this.#offers.ofNode(node)])),
+      nodeOffers: Object.fromEntries(nodes.map((node) => [node, this.#buttons.ofNode(node)])),
       linkOffers: Object.fromEntries(
-        links.map((link) => [nameLink(...link), this.#offers.ofLink(...link)]),
+        links.map((link) => [nameLink(...link), this.#buttons.ofLink(...link)]),
       ),
       saveOffers: this.#listSaveOffers(),
-      story: this.#tellStory(),
+      story: this.#narrate(),
       missingStep: steps.every((step) => step > this.#step) ? steps.toSorted()[0] : undefined,
       played: this.#played,
       skipped: this.#skipped,
