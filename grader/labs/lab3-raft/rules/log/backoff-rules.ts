@@ -8,6 +8,7 @@ import type { Evidence } from '../../../../kit/monitor.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import { citeRequest } from '../cite-events.ts';
 import { cite, formatMs } from '../../../../kit/values.ts';
+import { ifTimed } from '../../../../kit/if-timed.ts';
 import type { LastSuccesses } from '../facts/last-successes.ts';
 import type { NodeEvent, SentRequest } from '../facts/requests.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
@@ -40,8 +41,8 @@ function describeHint(conflictIndex: Index | undefined, prevLogIndex: Index): st
 }
 
 const describeLastSuccess = (follower: NodeId, success: { at: Millis; index: Index }): string =>
-  ` ${follower}'s last acknowledgment, at ${formatMs(success.at)}, proves only entries up to ` +
-  `${success.index}. Which lines can raise matchIndex or nextIndex beyond that?`;
+  ` ${follower}'s last acknowledgment${ifTimed(`, at ${formatMs(success.at)},`)} proves only ` +
+  `entries up to ${success.index}. Which lines can raise matchIndex or nextIndex beyond that?`;
 
 export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   readonly #refused = new Map<string, { count: number; at: Millis; first: NodeEvent }>();
@@ -141,7 +142,8 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
     // leader could have retried from there.
     const isAhead = !cause && success !== undefined && success.index < prevLogIndex;
     const text =
-      `${server.id} kept sending prevLogIndex ${prev} to ${from} for ${formatMs(at - first.at)}, ` +
+      `${server.id} kept sending prevLogIndex ${prev} to ${from}` +
+      `${ifTimed(` for ${formatMs(at - first.at)}`)}, ` +
       `although ${from} refused it ${count} times.` +
       describeRefusedEntry(this.facts.server(from), prevLogIndex) +
       (isAhead ? describeLastSuccess(from, success) : cause);

@@ -5,6 +5,7 @@
  */
 import type { Millis, NodeId } from '#harness';
 import { formatMs } from '../../../../kit/values.ts';
+import { ifTimed } from '../../../../kit/if-timed.ts';
 import type { Index } from '../../../../../labs/lab3-raft/types.ts';
 import { findNewestServers } from '../facts/configurations.ts';
 import { describeLogEnd, describeRequest } from '../texts/descriptions.ts';
@@ -38,7 +39,8 @@ export function describeOpenSave(server: ServerState, now: Millis, cell: string)
   const { openSaves, lastSavedAt, lastSavedCells } = server;
   if (openSaves > 0) return 'A save has started but not finished.';
   if (lastSavedAt === undefined) return 'It has saved nothing since it started.';
-  const when = lastSavedAt === now ? 'just now' : `${formatMs(now - lastSavedAt)} ago`;
+  const when =
+    lastSavedAt === now ? 'just now' : ifTimed(`${formatMs(now - lastSavedAt)} ago`, 'earlier');
   const omission = cell in lastSavedCells ? '' : `, but didn't include "${cell}"`;
   return `No save is in progress; the last one finished ${when}${omission}.`;
 }
@@ -99,8 +101,8 @@ export function describeLossCause(
   if (!last || last.request.method !== 'AppendEntries') return '';
   if (grown && grown.at > last.at && lost >= grown.from)
     return (
-      ` It saved entry ${lost} ${formatMs(grown.at - last.at)} after this AppendEntries arrived. ` +
-      'Can your server handle two requests at the same time?'
+      ` It saved entry ${lost}${ifTimed(` ${formatMs(grown.at - last.at)}`)} after this ` +
+      'AppendEntries arrived. Can your server handle two requests at the same time?'
     );
   const { prevLogIndex, entries } = last.request.args;
   return prevLogIndex + entries.length === server.view.lastIndex
@@ -136,7 +138,7 @@ export function describeRequestOrder(
 ): string {
   const order = at < first.at ? 'before' : 'after';
   return (
-    ` ${request.from}'s request arrived ${formatMs(Math.abs(first.at - at))} ${order} ` +
+    ` ${request.from}'s request arrived${ifTimed(` ${formatMs(Math.abs(first.at - at))}`)} ${order} ` +
     `${first.candidate} got the vote.`
   );
 }
@@ -160,7 +162,7 @@ export function describeVoteRefusal(
     return ` ${id} isn't in its own newest configuration, but it must still vote.`;
   if (reply.term >= request.args.term) return '';
   const since = lastLeaderContact
-    ? `for ${formatMs(at - lastLeaderContact.at)}`
+    ? ifTimed(`for ${formatMs(at - lastLeaderContact.at)}`, 'recently')
     : 'since it started';
   return ` ${id} has had no leader ${since}, so it may not ignore a candidate's term.`;
 }

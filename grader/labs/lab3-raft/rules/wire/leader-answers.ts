@@ -4,6 +4,7 @@ import type { Term } from '../../../../../labs/lab3-raft/types.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import { citeRequest } from '../cite-events.ts';
 import { cite, formatMs, formatResult, isFields, toText } from '../../../../kit/values.ts';
+import { ifTimed } from '../../../../kit/if-timed.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { EventMoment, ServerMoment } from '../facts/challenge-history.ts';
 import type { NodeEvent, SentRequest } from '../facts/requests.ts';
@@ -101,7 +102,8 @@ class LeaderAnswerRules extends RulesWithFacts<Context, RunFacts> {
     if (ownTimeSince(server, denial, request.at) <= MAX_TIME_TO_STOP) return;
     const { rule, term, at, answer, cause, event } = denial;
     const text =
-      `On ${id}, ${answer} at ${formatMs(at)}, although ${id} leads term ${term} both before ` +
+      `On ${id}, ${answer}${ifTimed(` at ${formatMs(at)}`)}, although ${id} ` +
+      `leads term ${term} both before ` +
       'and after that.';
     this.report(rule, id, text + cause, [
       ...server.citeLeading(term),

@@ -2,6 +2,7 @@
 import type { Value } from '../../../../../labs/lab4-kv/types.ts';
 import { formatValue } from '../../story/labels.ts';
 import { formatMs } from '../../../../kit/values.ts';
+import { ifTimed } from '../../../../kit/if-timed.ts';
 import { describeCall, isChange, type StoreCall } from '../facts/store-calls.ts';
 
 export const HISTORY_RULES = [
@@ -152,7 +153,7 @@ function findStaleAnswer(call: StoreCall, history: History): Explanation | undef
       rule: hasReplaced(call) ? 'no-lost-update' : 'fresh-answers',
       text:
         `${client} found ${found}. ${describeCall(before)} had ${changed} it and ` +
-        `returned at ${formatMs(before.endedAt ?? 0)}, before this call began.`,
+        `returned${ifTimed(` at ${formatMs(before.endedAt ?? 0)},`)} before this call began.`,
       calls: [before, call],
     };
   const rival = hasReplaced(call) ? rivals[0] : undefined;

@@ -5,6 +5,7 @@ import type { Session } from '../../../../../labs/lab4-kv/types.ts';
 import { formatOperation } from '../../story/labels.ts';
 import { operationsIn, parseAssignedId } from '../../story/wire.ts';
 import { cite, formatMs, isFields } from '../../../../kit/values.ts';
+import { ifTimed } from '../../../../kit/if-timed.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -97,7 +98,9 @@ class EvictionRule extends RulesWithFacts<Context, RunFacts> {
     const last = this.#confirmed.get(clientId);
     const others = this.#countSessionsAfter(last?.index ?? 0, clientId);
     if (others >= MIN_KEPT_SESSIONS) return;
-    const since = last ? `since it was last used at ${formatMs(last.proof.at)}` : 'so far';
+    const since = last
+      ? `since it was last used${ifTimed(` at ${formatMs(last.proof.at)}`)}`
+      : 'so far';
     const text =
       `${server} replied session-expired to client ${clientId}, but at most ${others} other ` +
       `sessions have been used ${since}. A server must keep the last ${MIN_KEPT_SESSIONS}.`;
