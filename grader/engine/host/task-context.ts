@@ -1,5 +1,6 @@
 import type { LabKit, NodeProgram } from '../../kit/lab-kit.ts';
 import type { Scenario } from '../../kit/scenario.ts';
+import type { ProbePass } from '../recording/add-probes.ts';
 import type { Print } from '../run/print-log.ts';
 import type { RunOptions } from '../run/run.ts';
 import type { BoardTask } from './board-task.ts';
@@ -16,6 +17,7 @@ export type TaskContext = {
   readonly sendPrint?: (print: Print) => void;
   /** Returns the host's resident memory in bytes. Only on platforms that can measure it. */
   readonly measureMemory?: () => number;
-  /** Only the hosts behind the editor's board have this. */
+  /** Only the hosts behind the editor's board have these two. */
+  readonly extraProbes?: ProbePass;
   readonly playBoard?: (task: BoardTask, context: TaskContext) => Promise<ResultOf<BoardTask>>;
 };

@@ -8,9 +8,11 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { buildPrograms, readAnswers } from '../../engine/answers/answers.ts';
 import { ROOT } from '../../engine/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
-import { launchChromium, type Browser, type Page } from './chromium.ts';
+import { nameByHandPage, serveByHand } from '../../site/editor/build/by-hand-site.ts';
+import { launchChromium, type Browser } from './chromium.ts';
 import { readSolution } from './read-solution.ts';
 import { editSources } from '../edit-source.ts';
 
@@ -58,21 +60,36 @@ async function takeRunPictures(browser: Browser, folder: string): Promise<void> 
   }
 }
 
-/** Plays the level until n2 restarts and votes a second time. */
-async function playForgottenVote(page: Page): Promise<void> {
-  const press = (name: string, server?: string): Promise<void> =>
-    (server ? page.getByRole('group', { name: server }) : page)
-      .getByRole('button', { name })
-      .click();
-  await press('Cut the link between n1 and n3');
-  await press('Election', 'n1');
-  await press('Next');
-  await press('Next');
-  await press('Crash', 'n2');
-  await press('Restart', 'n2');
-  await press('Election', 'n3');
-  await press('Next');
-  await page.waitForSelector('.board :text("n2 votes for n3")');
+/** Plays question 3.2 on the worked answer, until n2 has restarted without its vote. */
+async function takeBoardPicture(browser: Browser): Promise<void> {
+  const lab = findLab('lab3');
+  const step = 'C1';
+  const program = buildPrograms(lab)[readAnswers(lab).findIndex(({ id }) => id === step) + 1] ?? [];
+  const answer = Object.fromEntries(
+    [...program].map(([name, text]) => [`labs/${lab.folder}/${name}`, text]),
+  );
+  const files = editSources(answer, "env.disk.load('votedFor') ?? null", 'null');
+  const work = { steps: [{ id: step, title: '' }], files, skeletons: {}, passed: [step] };
+
+  const server = await serveByHand([lab], 0);
+  try {
+    const page = await browser.newPage({
+      viewport: { width: 1280, height: 530 },
+      reducedMotion: 'reduce',
+    });
+    const body = `document.currentScript.exported = ${JSON.stringify(work)};`;
+    await page.route('**/work-lab3.js*', (route) =>
+      route.fulfill({ body, contentType: 'text/javascript' }),
+    );
+    await page.goto(server.url + nameByHandPage(lab));
+    for (const move of ['cut n1 n3', 'timeout n1', 'next', 'crash n2', 'restart n2']) {
+      await page.click(move === 'next' ? '.next' : `[data-key="${move}"]`);
+      await page.waitForSelector('.game[aria-busy=false]');
+    }
+    savePicture('break-it', await page.screenshot({ animations: 'disabled' }));
+  } finally {
+    await server.close();
+  }
 }
 
 async function takeSitePictures(browser: Browser, folder: string): Promise<void> {
@@ -84,18 +101,13 @@ async function takeSitePictures(browser: Browser, folder: string): Promise<void>
   await page.goto(`${site}/index.html`);
   await page.waitForSelector('.board button:enabled');
   savePicture('preview', await page.screenshot());
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto(`${site}/break-it.html#level=forgotten-vote`);
-  await playForgottenVote(page);
-  // The game with a margin, but without the page's header.
-  const clip = { x: 16, y: 106, width: 1248, height: 540 };
-  savePicture('break-it', await page.screenshot({ clip, animations: 'disabled' }));
 }
 
 const browser = await launchChromium();
 if (typeof browser === 'string') throw new Error(`No picture was taken: ${browser}.`);
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'pictures-'));
 try {
+  await takeBoardPicture(browser);
   await takeRunPictures(browser, path.join(folder, 'raft'));
   await takeSitePictures(browser, path.join(folder, 'site'));
 } finally {

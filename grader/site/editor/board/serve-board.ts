@@ -10,6 +10,7 @@ import { formatLabNames } from '../../../engine/programs/dependency-labs.ts';
 import { readSubmission, type Submission } from '../../../engine/programs/submission.ts';
 import { createBoardPlayer } from '../../game/own/create-board-player.ts';
 import type { CreateBoardLab } from '../../game/own/board-lab.ts';
+import { addMemoryProbes } from '../../game/own/memory/add-memory-probes.ts';
 import { playBoard, type Problem } from '../../game/own/play-board.ts';
 import type { Files } from '../editor-data.ts';
 import { stripTypes } from '../grading/bundler/strip-types.ts';
@@ -117,5 +118,10 @@ function serveRequests(packed: PackedBoard): void {
 
 export function serveBoard(packed: PackedBoard): void {
   if (self.name !== HOST_NAME) return serveRequests(packed);
-  serveTasks({ kit: packed.kit, scenarios: {}, playBoard: createBoardPlayer(packed.createLab) });
+  serveTasks({
+    kit: packed.kit,
+    scenarios: {},
+    playBoard: createBoardPlayer(packed.createLab),
+    extraProbes: addMemoryProbes,
+  });
 }

@@ -69,6 +69,10 @@ export class BoardGame {
     const colour = this.#paint(event);
     if (event.type === 'send') this.#colours.set(event.id, colour);
     if (event.type === 'save') this.#saves.push(event);
+    if (event.type === 'deliver' && event.late && !this.#lab.routine?.includes(event.message))
+      this.#narration.push(
+        `A reply reaches ${event.node} after its call has ended, so your code never sees it.`,
+      );
     if (event.type === 'drop' && event.why === 'node-down' && !this.#lab.routine)
       this.#narration.push(`A message is lost because ${event.to} is down.`);
   }
@@ -112,6 +116,7 @@ export class BoardGame {
       .flatMap((node) => this.#lab.listInspections?.(node) ?? []);
     if (inspections.length > 0)
       await cluster.run(() => inspections.map((call) => cluster.world.invoke(...call)));
+    cluster.inspect();
     this.#referee.judge(this.#played);
   }
 
@@ -283,6 +288,7 @@ export class BoardGame {
       nodes,
       stages: this.#lab.stages,
       cards: this.#listCards(),
+      states: this.#cluster.describeStates(),
       down: nodes.filter((node) => !this.#cluster.isUp(node)),
       cuts: [...network.cuts],
       flights: network.messages.slice(0, MAX_FLIGHTS).map((message) => {

@@ -8,8 +8,9 @@ import { listenToProbes } from '../../../engine/recording/code-probes.ts';
 import { TurnRecorder } from '../../../engine/recording/turn-recorder.ts';
 import { GuardedWorld } from '../../../engine/run/guarded-world.ts';
 import { fireShortTimers } from './fire-short-timers.ts';
+import { NodeInspector } from './memory/node-inspector.ts';
 import { MOVE_MS } from './move-time.ts';
-import type { Halt } from './position.ts';
+import type { Halt, Position } from './position.ts';
 import type { BoardLab } from './board-lab.ts';
 import { ManualNetwork } from './manual-network.ts';
 
@@ -28,6 +29,7 @@ export class ManualCluster {
   /** Has the code that ran in the last move. */
   recorder: TurnRecorder | undefined;
   halt: Halt | undefined;
+  readonly #inspectors = new Map<NodeId, NodeInspector>();
   readonly #watchdog: NodeHooks;
   readonly #onEvent: (event: TraceEvent) => void;
   /** Rejects the probes that only the rules need. */
@@ -55,6 +57,7 @@ export class ManualCluster {
         ...watchdog,
         enterNode: (index, at) => {
           this.#lastNode = nodes[index] ?? '';
+          this.#inspectors.get(this.#lastNode)?.enter();
           this.#hooks.enterNode(index, at);
         },
         leaveNode: () => this.#hooks.leaveNode(),
@@ -64,13 +67,28 @@ export class ManualCluster {
     this.network = new ManualNetwork(this.world);
     fireShortTimers(this.world, lab.clients);
     for (const [node, role] of Object.entries(lab.roles)) {
-      this.world.addNode(node, this.#watchSaves(kit.createBoot(program, role, this.world)), role);
+      const inspector = new NodeInspector();
+      const boot = this.#watchSaves(kit.createBoot(program, role, this.world));
+      this.#inspectors.set(node, inspector);
+      this.world.addNode(node, (env, life) => boot(inspector.watch(env), life), role);
       this.world.beginFault({ kind: 'skew', node, rate: CLOCK_RATE });
     }
   }
 
   isUp(node: NodeId): boolean {
     return this.world.nodes.get(node)?.life !== undefined;
+  }
+
+  /** Copies each node's memory and disk. Call it after each move. */
+  inspect(): void {
+    for (const { id, cells } of this.world.nodes.values())
+      this.#inspectors.get(id)?.update(this.isUp(id), cells);
+  }
+
+  describeStates(): Position['states'] {
+    return Object.fromEntries(
+      [...this.#inspectors].map(([node, inspector]) => [node, inspector.describe()]),
+    );
   }
 
   #observe(event: TraceEvent): void {

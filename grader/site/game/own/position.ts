@@ -35,9 +35,32 @@ export type Halt = {
   readonly step?: string | undefined;
 };
 
+/** A variable, a field, an item of a collection, or a group of variables. */
+export type Variable = {
+  readonly name: string;
+  /** The value in one line, which may leave out some of its children. */
+  readonly text: string;
+  /** Whether the last move changed it. */
+  readonly isChanged: boolean;
+  /** Whether to list its children without being asked. */
+  readonly isOpen: boolean;
+  /** How many items are left out before `children`. */
+  readonly skipped: number;
+  readonly children: readonly Variable[];
+};
+
+export type NodeState = {
+  /** The node's memory, with a group for each object, closure or file that holds variables. */
+  readonly lasting: readonly Variable[];
+  /** The groups that only a waiting call can reach. */
+  readonly waiting: readonly Variable[];
+  readonly disk: readonly Variable[];
+};
+
 export type Position = Pick<LabView, 'stages'> & {
   readonly nodes: readonly NodeId[];
   readonly cards: readonly PictureCard[];
+  readonly states: Readonly<Record<NodeId, NodeState>>;
   readonly down: readonly NodeId[];
   readonly cuts: readonly string[];
   readonly flights: readonly (Scene['flights'][number] & { offers: readonly MoveButton[] })[];

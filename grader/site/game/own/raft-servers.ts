@@ -52,10 +52,14 @@ export class RaftServers {
     const saved = disk['currentTerm'] === term ? disk['votedFor'] : undefined;
     const vote = this.#votes.get(node);
     const to = vote?.term === term ? vote.to : saved;
-    if (typeof to !== 'string') return { name: 'vote', chips: [] };
+    const name = (to ?? null) === (disk['votedFor'] ?? null) ? 'vote on disk' : 'vote';
+    if (typeof to !== 'string') return { name, chips: [] };
     const [text, stage] =
       to === saved ? [to, 'kept' as const] : [`${to}, not saved`, 'begun' as const];
-    return { name: 'vote', chips: [{ text: `for ${text}`, colour: term, stage }] };
+    return {
+      name: to === saved ? name : 'vote',
+      chips: [{ text: `for ${text}`, colour: term, stage }],
+    };
   }
 
   /** Returns a card whose only line is the end of the log. */
@@ -68,6 +72,6 @@ export class RaftServers {
     }));
     const all = card.lines[0]?.chips ?? [];
     const chips = all.length > maxEntries ? [{ text: '…' }, ...all.slice(-maxEntries)] : all;
-    return { ...card, summary: server.role, lines: [{ name: 'log', chips }] };
+    return { ...card, summary: server.role, lines: [{ name: 'log on disk', chips }] };
   }
 }

@@ -87,9 +87,9 @@ class Reader {
     await this.untilApplied('n1');
   }
 
-  async electN3WithoutN1() {
+  async electWithoutN1(node: string) {
     await this.player.press('cut n1 n2', 'heal n2 n3');
-    await this.elect('n3');
+    await this.elect(node);
   }
 
   append(leader: string) {
@@ -148,15 +148,15 @@ const MOVES: Record<string, (reader: Reader) => Promise<string>> = {
   },
   async '3.2'(reader) {
     await reader.player.press('cut n1 n3');
-    await reader.elect('n1');
-    await reader.player.press('cut n1 n2');
+    await reader.press('n1', 'Timer');
+    await reader.next(() => reader.player.hasChip('n2', 'for n1', 'kept'));
     await reader.press('n2', 'Crash', 'Restart');
     await reader.elect('n3');
     return 'election-safety';
   },
   async '3.3'(reader) {
     await reader.commitWithoutN3();
-    await reader.electN3WithoutN1();
+    await reader.electWithoutN1('n3');
     return 'leader-completeness';
   },
   async '3.4'(reader) {
@@ -165,7 +165,7 @@ const MOVES: Record<string, (reader: Reader) => Promise<string>> = {
       await reader.pressMessage('n2', 'Hold');
     });
     await reader.pressMessage('n2', 'Deliver');
-    await reader.electN3WithoutN1();
+    await reader.electWithoutN1('n2');
     return 'leader-completeness';
   },
   async '3.5'(reader) {
@@ -183,7 +183,7 @@ const MOVES: Record<string, (reader: Reader) => Promise<string>> = {
   async '3.6'(reader) {
     await reader.commitWithoutN3();
     await reader.press('n2', 'Crash', 'Restart');
-    await reader.electN3WithoutN1();
+    await reader.electWithoutN1('n3');
     return 'leader-completeness';
   },
   async '4.1'(reader) {
@@ -208,5 +208,6 @@ export async function playMoves(question: string, lab, entry: string, step: stri
   const play = await openBoard(lab, entry, step, { showsCode: false });
   const reader = new Reader(await BoardPlayer.start(play));
   const rule = await MOVES[question](reader);
-  return { rule, harm: reader.player.board.harm, pressed: [...reader.pressed] };
+  const { harm, warning } = reader.player.board;
+  return { rule, harm, warning, pressed: [...reader.pressed] };
 }

@@ -1,0 +1,76 @@
+/** Finds the local variables in a program that can outlast the event that created them. */
+import type { AnyNode } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
+import {
+  isFunction,
+  listBoundNames,
+  readKey,
+  type Path,
+} from '../../../../engine/recording/syntax.ts';
+
+/** A block, or the body of a function or loop, with the variables of that function or loop. */
+export type SourceScope = {
+  readonly declared: readonly string[];
+  /** The variables that a closure uses. They may include `this`. */
+  readonly captured: Set<string>;
+  hasAwait: boolean;
+};
+
+/** Whether this is `f.bind(…)`, which holds on to its operands as a closure does. */
+export const isBindCall = (node: AnyNode): boolean =>
+  node.type === 'CallExpression' &&
+  node.callee.type === 'MemberExpression' &&
+  readKey(node.callee) === 'bind';
+
+export const listDeclared = (node: AnyNode | null | undefined): string[] =>
+  node?.type === 'VariableDeclaration'
+    ? node.declarations.flatMap(({ id }) => listBoundNames(id))
+    : [];
+
+function listHeadVariables(owner: AnyNode): string[] {
+  if (owner.type === 'ForStatement') return listDeclared(owner.init);
+  if ('left' in owner) return listDeclared(owner.left);
+  if (!isFunction(owner)) return [];
+  const params = owner.params.flatMap(listBoundNames);
+  return owner.type === 'ArrowFunctionExpression' ? params : ['this', ...params];
+}
+
+function createScope(node: AnyNode, parent: AnyNode | undefined): SourceScope {
+  const isBody = parent && 'body' in parent && parent.body === node;
+  const head = isBody ? listHeadVariables(parent) : [];
+  const own = node.type === 'BlockStatement' ? node.body.flatMap(listDeclared) : [];
+  return { declared: [...new Set([...head, ...own])], captured: new Set(), hasAwait: false };
+}
+
+/** Returns the scopes that hold state, by their syntax node. */
+export function findScopes(
+  tree: AnyNode,
+  isStudents: (node: AnyNode) => boolean,
+): Map<AnyNode, SourceScope> {
+  const scopes = new Map<AnyNode, SourceScope>();
+  fullAncestor(tree, (node, _, path) => {
+    const parent = path.at(-2);
+    const scope = createScope(node, parent);
+    const isFunctionBody = parent && isFunction(parent) && parent.body === node;
+    if ((isFunctionBody || scope.declared.length > 0) && isStudents(node)) scopes.set(node, scope);
+  });
+
+  const noteUse = (name: string, path: Path): void => {
+    const depth = path.findLastIndex((node) => scopes.get(node)?.declared.includes(name));
+    const isClosure = (node: AnyNode): boolean => isFunction(node) || isBindCall(node);
+    if (path.slice(depth).some(isClosure)) scopes.get(path[depth] ?? tree)?.captured.add(name);
+  };
+  const noteAwait = (path: Path): void => {
+    for (const node of path.slice(path.findLastIndex(isFunction) + 1)) {
+      const scope = scopes.get(node);
+      if (scope) scope.hasAwait = true;
+    }
+  };
+  fullAncestor(tree, (node, _, path) => {
+    if (node.type === 'Identifier') noteUse(node.name, path);
+    if (node.type === 'ThisExpression' || node.type === 'Super') noteUse('this', path);
+    if (node.type === 'AwaitExpression' || ('await' in node && node.await)) noteAwait(path);
+  });
+
+  return new Map([...scopes].filter(([, { captured, hasAwait }]) => hasAwait || captured.size > 0));
+}
