@@ -1,4 +1,5 @@
 /** Shows one node's variables beside its disk, and marks what the last move changed. */
+import { escapeControlChars } from '../../../engine/base/escape-control-chars.ts';
 import { button, html } from '../../../viewer/page/dom.ts';
 import type { NodeState, Position, Variable } from '../../game/own/position.ts';
 
@@ -108,8 +109,8 @@ export class StatePanel {
     const { name, text, isChanged, isOpen, skipped, children } = variable;
     const line = [
       isChanged ? createDot() : '',
-      html('b', {}, name),
-      html('span', { class: 'value' }, ` = ${text}`),
+      html('b', {}, escapeControlChars(name)),
+      html('span', { class: 'value' }, ` = ${escapeControlChars(text)}`),
     ];
     const attributes = { class: isChanged ? 'changed' : undefined };
     if (children.length === 0) return html('p', attributes, ...line);

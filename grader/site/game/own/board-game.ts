@@ -22,6 +22,8 @@ const MAX_WAIT_TIMERS = 30;
 const MAX_FLIGHTS = 60;
 const MAX_SAVES = 8;
 const MAX_SENTENCES = 6;
+/** The board compares the last two positions, and each move may come with an interruption. */
+const INSPECTED_MOVES = 4;
 
 export class BoardGame {
   readonly #context: TaskContext;
@@ -81,6 +83,7 @@ export class BoardGame {
     const { world } = this.#cluster;
     this.#narration = ['You are the network, and your own code runs on the nodes.'];
     await this.#takeTurn(() => this.#cluster.run(() => this.#nodes.map((n) => world.startNode(n))));
+    this.#cluster.inspect();
     this.#saves = [];
   }
 
@@ -97,6 +100,7 @@ export class BoardGame {
       const node = crash && this.#cluster.world.nodes.get(crash.node);
       const saveCount = node?.saveCount ?? 0;
       await this.#takeTurn(async () => (isPossible ? this.#perform(move) : undefined), crash);
+      if (i >= moves.length - INSPECTED_MOVES) this.#cluster.inspect();
       if (!isPossible) this.#skipped++;
       if (!crash) continue;
       if ((node?.saveCount ?? 0) > saveCount + crash.save)
@@ -116,7 +120,6 @@ export class BoardGame {
       .flatMap((node) => this.#lab.listInspections?.(node) ?? []);
     if (inspections.length > 0)
       await cluster.run(() => inspections.map((call) => cluster.world.invoke(...call)));
-    cluster.inspect();
     this.#referee.judge(this.#played);
   }
 

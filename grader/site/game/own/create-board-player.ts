@@ -19,7 +19,7 @@ const isContinued = (played: BoardTask, { step, moves }: BoardTask): boolean =>
  */
 export function createBoardPlayer(createLab: CreateBoardLab): Required<TaskContext>['playBoard'] {
   let last: Played | undefined;
-  return async (task, context) => {
+  return async function play(task, context) {
     const { program } = context;
     const before = last?.program === program && isContinued(last, task) ? last : undefined;
     last = undefined;
@@ -27,6 +27,10 @@ export function createBoardPlayer(createLab: CreateBoardLab): Required<TaskConte
     if (!before) await game.start();
     await game.play(task.moves.slice(before?.moves.length, MAX_MOVES));
     const result = { ...game.readRecording(), board: game.readBoard() };
+    // Memory is read only near the last move, so repeat a game that ended before it.
+    const { played } = result.board;
+    if (played < task.moves.length)
+      return play({ ...task, moves: task.moves.slice(0, played) }, context);
     if (!result.board.harm && !result.board.halt) last = { ...task, program, game };
     return result;
   };

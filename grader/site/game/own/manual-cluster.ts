@@ -79,7 +79,7 @@ export class ManualCluster {
     return this.world.nodes.get(node)?.life !== undefined;
   }
 
-  /** Copies each node's memory and disk. Call it after each move. */
+  /** Copies each node's memory and disk. Changes are marked against the previous copy. */
   inspect(): void {
     for (const { id, cells } of this.world.nodes.values())
       this.#inspectors.get(id)?.update(this.isUp(id), cells);

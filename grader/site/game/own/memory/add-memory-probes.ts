@@ -79,6 +79,8 @@ class MemoryProbeWriter {
     if (node.type === 'VariableDeclaration') this.#addModuleVariables(target);
     if (node.type === 'ClassDeclaration' || node.type === 'ClassExpression')
       this.#addClass(target, node);
+    // Without a semicolon, the next member could continue the probe around a field's function.
+    if (node.type === 'PropertyDefinition') this.#tools.wrap(node, path, OUTER, '', ';');
     if (node.type === 'ObjectExpression') this.#addMethods(target, node);
     if (node.type.endsWith('FunctionExpression') || isBindCall(node)) this.#addClosure(target);
   }

@@ -24,6 +24,8 @@ export type Copy = {
   children: Copy[];
   /** Where the tree has this object's contents, if not here. */
   original?: Copy;
+  /** Caches the value's one-line form. */
+  text?: string;
   /** Whether the value is only of interest if it leads to data, as for a function. */
   isCode?: boolean;
   /** Whether this is a group that rarely holds state. */

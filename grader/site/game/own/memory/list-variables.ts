@@ -1,5 +1,4 @@
 /** Turns a copy of a node's values into text, and marks what differs from the copy before it. */
-import { escapeControlChars } from '../../../../engine/base/escape-control-chars.ts';
 import type { Variable } from '../position.ts';
 import type { Copy } from './copy-memory.ts';
 import { isObject } from './node-heap.ts';
@@ -74,9 +73,9 @@ export function listVariables(
   return copies.map((copy) => {
     const before = copies === earlier ? copy : findEarlier(copy, earlier, kind);
     return {
-      name: escapeControlChars(copy.name),
-      text: escapeControlChars(preview(copy)),
-      isChanged: !before || !isEqual(copy, before),
+      name: copy.name,
+      text: (copy.text ??= preview(copy)),
+      isChanged: !before || (before !== copy && !isEqual(copy, before)),
       isOpen: copy.kind === 'object' && kind === 'object' && copy.children.length > FEW_FIELDS,
       skipped: copy.skipped,
       children: listVariables(copy.children, before ? resolve(before).children : [], copy.kind),

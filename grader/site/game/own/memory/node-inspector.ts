@@ -43,14 +43,19 @@ export class NodeInspector {
     setProbedHeap(this.#heap);
   }
 
-  /** Call this after each move. */
+  /** Call this between moves. */
   update(isUp: boolean, cells: object): void {
     if (this.#before !== this.#now) this.#state = undefined;
     this.#before = this.#now;
     if (!this.#hasRun && isUp === this.#wasUp) return;
 
     const memory = isUp ? copyMemory(this.#heap, this.#env) : NO_MEMORY;
-    this.#now = { ...memory, disk: copyDisk(cells, this.#heap, this.#env) };
+    const { disk } = this.#now;
+    const values = Object.entries(cells);
+    const isSame =
+      values.length === disk.length &&
+      values.every(([name, value], i) => disk[i]?.name === name && disk[i].value === value);
+    this.#now = { ...memory, disk: isSame ? disk : copyDisk(cells, this.#heap, this.#env) };
     // After a start, every variable is new, so marks would say nothing.
     if (!this.#wasUp) this.#before = { ...this.#before, ...memory };
     this.#state = undefined;
