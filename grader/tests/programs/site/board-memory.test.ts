@@ -102,7 +102,8 @@ describe.runIf(isTested('lab3'))('a program', () => {
   test.each([
     {
       name: 'private, static and inherited fields',
-      top: `class Base { #a = 1; static #made = 7; static count = 0; bump() { this.#a++; Base.count++; } }
+      top: `class Base { #a = 1; static #made = 7; static count = 0;
+          bump() { this.#a++; Base.count++; } }
         class Sub extends Base { #b = 5; plain = 6; }`,
       start: 'const sub = new Sub();',
       write: 'sub.bump();',
@@ -136,7 +137,8 @@ describe.runIf(isTested('lab3'))('a program', () => {
     },
     {
       name: 'waiting calls, without finished ones',
-      top: `async function wait(env, ms) { for (;;) { const round = ms; await env.sleep(ms); return round; } }
+      top: `async function wait(env, ms) {
+          for (;;) { const round = ms; await env.sleep(ms); return round; } }
         function ask(env, votes) { env.sleep(votes).then(() => votes++); }`,
       write: 'for (const ms of [7, 900]) { wait(env, ms); ask(env, ms); }',
       shown: ['round = 900 *', 'votes = 900 *'],
@@ -184,7 +186,8 @@ describe.runIf(isTested('lab3'))('a program', () => {
         [Symbol.iterator]() { runs++; }
         static get name() { return runs++; }
       }`;
-    const start = `const sly = { get a() { return runs++; }, toString: () => runs++, toJSON: () => runs++ };
+    const start = `const sly = { get a() { return runs++; },
+        toString: () => runs++, toJSON: () => runs++ };
       const all = [sly, new Table([[sly, 8]]), Object.create(Map.prototype),
         Object.defineProperty([0], 0, { get: () => runs++ }),
         Object.defineProperty(new Error(), 'message', { get: () => runs++ })];`;

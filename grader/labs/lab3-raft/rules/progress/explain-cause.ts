@@ -138,8 +138,8 @@ export function describeRequestOrder(
 ): string {
   const order = at < first.at ? 'before' : 'after';
   return (
-    ` ${request.from}'s request arrived${ifTimed(` ${formatMs(Math.abs(first.at - at))}`)} ${order} ` +
-    `${first.candidate} got the vote.`
+    ` ${request.from}'s request arrived${ifTimed(` ${formatMs(Math.abs(first.at - at))}`)} ` +
+    `${order} ${first.candidate} got the vote.`
   );
 }
 

@@ -104,11 +104,12 @@ class MemoryProbeWriter {
     const names = scope.declared.filter((name) => isWaiting || scope.captured.has(name));
     const variable = nameScope(node);
     const declaration =
-      `const ${variable}={name:${quote(describeScope(target))},isBlock:${!isFunction(target.parent)},` +
+      `const ${variable}={name:${quote(describeScope(target))},` +
+      `isBlock:${!isFunction(target.parent)},` +
       `outer:${this.#writeScope(path.slice(0, -1))},list:${writeReaders(names, lines)}};`;
     if (!isWaiting) return [declaration, ''];
 
-    // The readers must be inside the `try` block, with the variables, where `finally` can't see them.
+    // The scope must be declared inside the `try` block, where its variables are.
     const before = `let $$leave;try{${declaration}$$leave=${HEAP}.enter(${variable});`;
     return [before, '}finally{$$leave()}'];
   }

@@ -1,6 +1,6 @@
 /**
- * Copies what a node can still reach, as a tree. Like a garbage collector, it starts from the roots,
- * so a replaced object or a finished call disappears. It never runs the program's code.
+ * Copies what a node can still reach, as a tree. Like a garbage collector, it starts from the
+ * roots, so a replaced object or a finished call disappears. It runs none of the program's code.
  */
 import { isObject, type ListVariables, type NodeHeap, type Scope } from './node-heap.ts';
 import {
