@@ -4,6 +4,7 @@ import { createSeed } from '../../../engine/base/seeds.ts';
 import { chooseSeeds } from '../../../engine/grading/run-scenarios.ts';
 import { judgeScenario } from '../../../engine/grading/score.ts';
 import { judgeReplay } from '../../../engine/replay.ts';
+import { listShownCases } from '../../../engine/run/shown-run.ts';
 import { createSavedFailure } from '../../../engine/saved/saved-failures.ts';
 import { hideScenarios } from '../../../engine/suites/hide-scenarios.ts';
 import { findCaseWarnings } from '../../../engine/suites/suite-warnings.ts';
@@ -88,12 +89,16 @@ test("a failure names its seed's cases, unless the suite hides the scenario", ()
   expect(show('claim') + show('nothing')).not.toContain(restart.name);
 });
 
-test('the replay of a saved failure names the case without its scenario', () => {
+test.each([
+  ['not-possible', [restart.name]],
+  ['put-off', [restart.name]],
+  ['minimal', []],
+])('a report and its replay name the case only for an unshrunk run: %s', (end, names) => {
   const row = failSeed(6);
-  const failure = { ...row.failure, shrunkRun: { run } };
+  const failure = { ...row.failure, shrunkRun: { run, end } };
   const saved = createSavedFailure({ ...row, failure }, { lab, entry: 'index.ts' });
   const replayed = judgeReplay(saved, lab, { kind: 'result', result: { run } }, {});
-  expect(replayed.failure.cases).toEqual([restart.name]);
+  expect([failure, replayed.failure].map(listShownCases)).toEqual([names, names]);
 });
 
 test('chosen seeds run first, and no seed runs twice', () => {
