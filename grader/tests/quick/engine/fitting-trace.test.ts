@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { timelineLines } from '../../../cli/commands/replay/replay-lines.ts';
 import { runWithFittingTrace } from '../../../engine/host/run-with-fitting-trace.ts';
 
 test.each([
@@ -13,4 +14,21 @@ test.each([
   };
   const outcome = await runWithFittingTrace({ run }, {}, { tailSize: 200_000 });
   expect([asked, outcome.kind]).toEqual([sizes, end]);
+});
+
+test("a replay says that its trace is truncated, and doesn't count the events in a gap", () => {
+  const tail = Array.from({ length: 1000 }, (_, at) => ({
+    type: 'send',
+    node: 'a',
+    to: 'b',
+    id: at,
+    message: at,
+    at,
+  }));
+  const render = (eventCount: number): string => {
+    const trace = { tail, eventCount, run: { violation: { at: 999 }, stretch: {} } };
+    return timelineLines(trace, {}, {}, 'list', { labels: {} }, { width: 100 }).join('\n');
+  };
+  expect(render(1000)).toMatch(/^\W+\d+ events/);
+  expect(render(5000).match(/.*\d+ events/g)).toEqual([expect.stringContaining('1000 of 5000')]);
 });
