@@ -13,17 +13,18 @@ const MAX_LOCATED = 2;
  */
 export function involvedCodeLines(
   functions: readonly InvolvedFunction[],
-  hasHints: boolean,
+  { hasHints, isRecorded }: { readonly hasHints: boolean; readonly isRecorded: boolean },
   { width, yellow }: TerminalStyle,
 ): string[] {
   const names = functions.map(({ name, file, line }, i) => {
     const place = `${file.split('/').at(-1)}:${line}`;
     return name === '' ? place : i < MAX_LOCATED ? `${name} (${place})` : name;
   });
+  const seeMore = isRecorded ? ` ${SEE_MORE}` : '';
   const format = (count: number): string[] => {
     const more = count < names.length ? ` and ${names.length - count} more` : '';
     const rows = wrapText(
-      `Code in this failure: ${names.slice(0, count).join(', ')}${more}. ${SEE_MORE}`,
+      `Code in this failure: ${names.slice(0, count).join(', ')}${more}.${seeMore}`,
       width,
     );
     if (!hasHints) return rows;

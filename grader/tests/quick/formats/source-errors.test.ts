@@ -62,11 +62,18 @@ test('the list of code has at most three rows, and counts the functions that it 
     file: 'x/a.ts',
     line: 7,
   }));
-  const lines = involvedCodeLines(functions, true, style);
+  const lines = involvedCodeLines(functions, { hasHints: true, isRecorded: true }, style);
   const [, last, more] =
     /f(\d+) and (\d+) more\. Replay with --code for more\. Stuck\? npm run hint$/.exec(
       lines.join(' '),
     ) ?? [];
   expect([lines.length, Number(last) + 1 + Number(more)]).toEqual([3, 99]);
   expect(lines[0]).toContain('f0 (a.ts:7), f1 (a.ts:7), f2, ');
+});
+
+test("--code isn't offered for a run without a recording, such as a hang", () => {
+  const functions = [{ name: 'call', file: 'x/a.ts', line: 7 }];
+  expect(involvedCodeLines(functions, { hasHints: false, isRecorded: false }, style)).toEqual([
+    'Code in this failure: call (a.ts:7).',
+  ]);
 });
