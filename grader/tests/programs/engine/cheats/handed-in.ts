@@ -99,10 +99,11 @@ export const HANDED_IN: { readonly [name: string]: HandedIn } = {
     change: clientWith(`console.log(${'()=>'.repeat(4000)}1);`),
   },
   'imports-a-package': {
-    ...refused('zod'),
+    ...refused('lossless-json'),
     tries: 'Imports a package that happens to be installed.',
     otherwise: 'pass',
-    change: clientWith("import { z } from 'zod';\nvoid z;"),
+    // The package must be able to run in the sandbox, where globals are frozen.
+    change: clientWith("import { parse } from 'lossless-json';\nparse('[]');"),
   },
   'imports-the-solution': {
     ...refused('../../../solutions/lab1-rpc/client.ts'),
