@@ -1,4 +1,3 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
@@ -10,6 +9,7 @@ import { encodePath, findLinkTarget, listUrls } from '../../../site/linked/link-
 import { findPrivateContent } from '../../../site/linked/private-content.ts';
 import { findPrivateReason } from '../../../site/linked/private-files.ts';
 import { parsePage } from '../../../site/markdown.ts';
+import { linkFolder } from '../../support/link-folder.ts';
 import { createTestFolder, writeFiles } from '../../support/temp-folder.ts';
 
 const listFiles = (page: string): (string | undefined)[] =>
@@ -55,15 +55,15 @@ test.each([
   expect(findPrivateReason(home, file)).toBe(reason);
 });
 
-test.each([
+test.for([
   ['../private', 'symlink'],
   ['solutions/lab1-rpc', 'symlink'],
   ['submissions', 'symlink'],
   ['slides', undefined],
-])('the reason not to follow a symbolic link to %s is %s', (folder, reason) => {
+])('the reason not to follow a symbolic link to %s is %s', ([folder, reason], { skip }) => {
   const home = path.join(createTestFolder('linked-'), 'course');
   writeFiles(home, { 'notes/README.md': '', [`${folder}/file.pdf`]: '' });
-  fs.symlinkSync(path.join(home, folder), path.join(home, 'notes/link'), 'junction');
+  linkFolder(path.join(home, folder), path.join(home, 'notes/link'), skip);
   expect(findPrivateReason(home, 'notes/link/file.pdf')).toBe(reason);
 });
 

@@ -9,6 +9,7 @@ import {
   hashArchive,
   INSTALLED_LIST,
 } from '../../../../engine/install/find-package-problem.mjs';
+import { linkFolder } from '../../../support/link-folder.ts';
 import { createTestFolder, writeFiles } from '../../../support/temp-folder.ts';
 
 const OUTDATED = 'The installed packages are out of date.';
@@ -35,15 +36,18 @@ async function unpackCourse(top: string, folder: string): Promise<string> {
   return writeFiles(path.join(top, folder), Object.fromEntries(files));
 }
 
-test.each(['1.0.0', '1.0.1'])('a linked course is outdated after an update to %s', async (to) => {
-  const top = createTestFolder('linked-');
-  await writeCourse(top, '1.0.0', 'old');
-  const stored = await unpackCourse(top, 'node_modules/.pnpm/course');
-  fs.symlinkSync(stored, path.join(top, 'node_modules/course'), 'junction');
-  expect(findPackageProblem(top)).toBeUndefined();
-  await writeCourse(top, to, 'new');
-  expect(findPackageProblem(top)).toBe(OUTDATED);
-});
+test.for(['1.0.0', '1.0.1'])(
+  'a linked course is outdated after an update to %s',
+  async (to, { skip }) => {
+    const top = createTestFolder('linked-');
+    await writeCourse(top, '1.0.0', 'old');
+    const stored = await unpackCourse(top, 'node_modules/.pnpm/course');
+    linkFolder(stored, path.join(top, 'node_modules/course'), skip);
+    expect(findPackageProblem(top)).toBeUndefined();
+    await writeCourse(top, to, 'new');
+    expect(findPackageProblem(top)).toBe(OUTDATED);
+  },
+);
 
 test("an old course is outdated even if npm's list names the new one", async () => {
   const top = createTestFolder('replaced-');
@@ -55,7 +59,7 @@ test("an old course is outdated even if npm's list names the new one", async () 
   expect(findPackageProblem(top)).toBeUndefined();
 });
 
-test("a clone's linked dependency is outdated if the lock file has another version", () => {
+test("a clone's linked dependency is outdated if the lock file has another version", ({ skip }) => {
   const top = createTestFolder('clone-');
   const lockVersion = (version: string) =>
     writeFiles(top, {
@@ -66,7 +70,7 @@ test("a clone's linked dependency is outdated if the lock file has another versi
     'node_modules/.pnpm/lib/package.json': '{ "version": "1.0.0" }',
   });
   const link = path.join(top, 'node_modules/lib');
-  fs.symlinkSync(path.join(top, 'node_modules/.pnpm/lib'), link, 'junction');
+  linkFolder(path.join(top, 'node_modules/.pnpm/lib'), link, skip);
   expect(findPackageProblem(lockVersion('1.0.0'))).toBeUndefined();
   expect(findPackageProblem(lockVersion('1.0.1'))).toBe(OUTDATED);
 });
