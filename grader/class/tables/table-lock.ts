@@ -64,6 +64,9 @@ async function isAlive(claim: Claim): Promise<boolean> {
   return false;
 }
 
+/** Makes paths comparable. On Windows, `mkdirSync` returns one that starts with `\\?\`. */
+const toFullPath = (file: string): string => path.toNamespacedPath(path.resolve(file));
+
 /** @param top the outermost folder that was created for the lock */
 function holdLock(file: string, table: string, top: string): TableLock {
   const touch = (): void => fs.utimes(file, new Date(), new Date(), () => {});
@@ -80,7 +83,8 @@ function holdLock(file: string, table: string, top: string): TableLock {
       clearInterval(timer);
       try {
         fs.rmSync(file, { force: true });
-        for (let dir = path.dirname(file); dir.startsWith(top); dir = path.dirname(dir))
+        const folder = toFullPath(path.dirname(file));
+        for (let dir = folder; dir.startsWith(toFullPath(top)); dir = path.dirname(dir))
           fs.rmdirSync(dir);
       } catch {
         // The folder isn't empty: it contains the table, or another run's lock file.
