@@ -20,8 +20,10 @@ export type SampledPiece = SoakSubject & {
   readonly maxChance: number;
 };
 
+/** A scenario without witnesses still gets one run, so that the soak tries every piece. */
 export const needsMoreRuns = ({ sample, limits, maxChance }: SampledPiece): boolean =>
-  sample.runs < MAX_RUNS && sumChances(listWitnessOdds(sample, limits)) > maxChance;
+  sample.runs === 0 ||
+  (sample.runs < MAX_RUNS && sumChances(listWitnessOdds(sample, limits)) > maxChance);
 
 /** Adds one run to the sample. @returns what went wrong, if anything */
 async function addRun(

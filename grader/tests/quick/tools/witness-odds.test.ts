@@ -10,9 +10,10 @@ import { judgeOdds } from '../../../tools/witness-report.ts';
 /** Samples a story with 8 default seeds and one witness, in a lab of 100 scenarios. */
 async function estimate(
   isHit: (seed: Seed) => boolean,
-  { events = 100, maxRuns = Infinity, rule = '' } = {},
+  { events = 100, maxRuns = Infinity, rule = '', hasWitness = true } = {},
 ) {
-  const sample = { runs: 0, events: 0, hits: { lost: 0 } };
+  const hits: Record<string, number> = hasWitness ? { lost: 0 } : {};
+  const sample = { runs: 0, events: 0, hits };
   const subject = { name: 'solution', scenario: 'story', submission: '' };
   const piece = { ...subject, sample, limits: findSeedLimits(8), maxChance: MAX_MISS_CHANCE / 100 };
   const run = async (_: unknown, { seeds }: { seeds: Seed[] }) => {
@@ -53,4 +54,10 @@ test("an interrupted sample doesn't pass, and a violation can be replayed", asyn
   expect((await estimate(hitAtRate(1), { maxRuns: 2 })).verdict).toBe('unfinished');
   const { failed } = await estimate(hitAtRate(1), { rule: 'one-vote' });
   expect(failed).toEqual([expect.stringMatching(/one-vote \(--seed \d+ --seed-key k\w+\)/)]);
+});
+
+test('a scenario without witnesses runs once, and counts as unfinished until it has', async () => {
+  const plain = { hasWitness: false };
+  expect(await estimate(hitAtRate(0), plain)).toMatchObject({ verdict: 'pass', runs: 1 });
+  expect((await estimate(hitAtRate(0), { ...plain, maxRuns: 0 })).verdict).toBe('unfinished');
 });
