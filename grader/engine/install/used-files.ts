@@ -48,6 +48,17 @@ const listStrings = (code: string): string[] =>
     quote ? text.slice(1, -1).replaceAll(COMPUTED, '*') : [],
   );
 
+/** Whether code that isn't part of the tools imports `node:fs`. */
+export const readsFiles = (file: string, code: string): boolean =>
+  !isToolCode(file) && listStrings(code).some((text) => FILE_SYSTEM.test(text));
+
+/** Returns the name of the lab's folder that a file is in, such as `lab1-rpc`. */
+export const findLabFolder = (file: string): string | undefined => LAB_FOLDER.exec(file)?.[1];
+
+/** Lists the files in a lab's three folders. */
+export const listFilesOfLab = (folder: string): string[] =>
+  ['grader/labs', 'labs', 'solutions'].flatMap((top) => listFilesIn(`${top}/${folder}`));
+
 /** Reads the course's `#` imports, such as `#kit`, with their targets. */
 export function readAliases(): Readonly<Record<string, unknown>> {
   const manifest = fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8');
@@ -79,10 +90,10 @@ class UseFinder {
     const strings = [...new Set(listStrings(code))];
     // The tools name many files that they don't need in order to run, such as `grades.csv`.
     const isTool = isToolCode(from);
-    const readsFiles = !isTool && strings.some((text) => FILE_SYSTEM.test(text));
+    const isReader = !isTool && strings.some((text) => FILE_SYSTEM.test(text));
     return strings.flatMap((text) => {
       const isImport = IMPORT_PATH.test(text);
-      if (!isImport && !readsFiles) return this.#findInLab(text, from);
+      if (!isImport && !isReader) return this.#findInLab(text, from);
       const paths = this.#locate(text, from);
       const names = paths.flatMap((file) =>
         isImport ? [...ENDINGS.map((end) => file + end), file.replace(/js$/, 'ts')] : file,
@@ -116,11 +127,9 @@ class UseFinder {
 
   /** Finds a lab's data file by its name alone, since other code may supply the folder. */
   #findInLab(name: string, from: string): string[] {
-    const [, lab] = LAB_FOLDER.exec(from) ?? [];
+    const lab = findLabFolder(from);
     if (!lab || !EXTENSION.test(name) || isCode(name)) return [];
-    const data =
-      this.#labData.get(lab) ??
-      ['grader/labs', 'labs', 'solutions'].flatMap((top) => listFilesIn(`${top}/${lab}`));
+    const data = this.#labData.get(lab) ?? listFilesOfLab(lab);
     this.#labData.set(lab, data);
     return data.filter((file) => file.endsWith(`/${name}`));
   }
