@@ -62,10 +62,9 @@ test('following the guide produces a valid suite', async () => {
   const folder = createTestFolder('guide-');
   writeAddOnSuite(LABS.find(({ id }) => id === 'lab3') as Lab, folder);
   const name = 'scenarios/first-test.ts';
-  expect(readGuide('docs/instructors/suites.md')[0]).toEqual([
-    name,
-    fs.readFileSync(path.join(folder, name), 'utf8'),
-  ]);
+  const written = [name, fs.readFileSync(path.join(folder, name), 'utf8')];
+  expect(readGuide('docs/instructors/suites.md')[0]).toEqual(written);
+  expect(readGuide('README.md')).toEqual([written]);
   expect(followGuide('docs/instructors/suites.md', folder)).toBe(4);
   expect(await findSuiteTypeErrors(folder)).toEqual([]);
   editFile(path.join(folder, 'lab.ts'), 'parts:', 'seeds: { story: 1 }, parts:');
