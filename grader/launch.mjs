@@ -1,5 +1,5 @@
-// Installs missing packages, then starts the CLI. This file is plain JavaScript so that it can run
-// before anything is installed.
+// Installs missing packages, then starts the CLI, so that a student's first command works without
+// `npm ci`. This file is plain JavaScript so that it can run before anything is installed.
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 

@@ -1,4 +1,8 @@
-/** Parses the localized timestamps that course platforms put in file names and tables. */
+/**
+ * Parses the localized timestamps that course platforms put in file names and tables. We don't use
+ * chrono-node, because the dates are in the user's language, and an ambiguous one must be rejected
+ * rather than guessed.
+ */
 
 const LANGUAGES = 'en de fr es pt it nl sv da nb fi pl cs tr ru ca'.split(' ');
 

@@ -1,6 +1,8 @@
 /**
- * A streaming tar parser for the v7, ustar, GNU and pax formats. The library that we use to write
- * tars creates a stream per file, so it takes over ten seconds to reach our entry limit.
+ * A streaming tar parser for the v7, ustar, GNU and pax formats. `modern-tar`, which we use to
+ * write tars, creates a stream per file, so it takes over ten seconds to reach our entry limit.
+ * `tar` 7.5 can lose files: it truncates long pax paths that aren't valid UTF-8, and misreads
+ * entries after a hard link that has a size.
  */
 
 export type TarHeader = {

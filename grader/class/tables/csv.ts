@@ -1,4 +1,7 @@
-/** Reads and writes CSV (RFC 4180) for spreadsheets and gradebook imports. */
+/**
+ * Reads and writes CSV (RFC 4180) for spreadsheets and gradebook imports. We don't use csv-parse,
+ * because a gradebook must be written back with each cell's original quoting.
+ */
 import { formatCell } from '../../formats/csv.ts';
 
 /** Without this mark, some spreadsheets read a name like Zoë as ZoÃ«. */

@@ -1,7 +1,9 @@
 /**
  * Lets only one run write a grade table at a time. Each run creates a file of its own in the lock
  * folder and then looks for other files, so two runs can never both proceed. The holder touches its
- * file regularly, because a process ID can be reused, and means nothing in another container.
+ * file regularly, because a process ID can be reused, and means nothing in another container. We
+ * don't use proper-lockfile: its locks expire only by age, so a killed run would delay the next
+ * one, and they don't say who holds them.
  */
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';

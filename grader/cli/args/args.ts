@@ -1,3 +1,7 @@
+/**
+ * Reads a command line. Node's `parseArgs` does the parsing, so we need no library such as
+ * commander. Our own code resolves lab and scenario names, and suggests corrections.
+ */
 import { parseArgs } from 'node:util';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import {

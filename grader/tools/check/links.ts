@@ -1,3 +1,7 @@
+/**
+ * Checks the links in Markdown files. It uses the site's parser instead of remark, so that both
+ * compute the same anchors.
+ */
 import path from 'node:path';
 import { parsePage, type MarkdownPage } from '../../site/markdown.ts';
 import type { Problem } from './problem.ts';

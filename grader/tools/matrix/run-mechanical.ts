@@ -1,4 +1,8 @@
-/** Runs the mechanical mutants of a lab: seed 1 for all, seed 2 for the survivors, and so on. */
+/**
+ * Runs the mechanical mutants of a lab: seed 1 for all, seed 2 for the survivors, and so on. We
+ * don't use Stryker, because each mutant runs only on the seeds that reach its change, which needs
+ * a custom runner.
+ */
 import { createHash } from 'node:crypto';
 import { openLabPool } from '../../engine/grade.ts';
 import { bundleProgram, hostProcessSource } from '../../engine/loader/host-bundle.ts';

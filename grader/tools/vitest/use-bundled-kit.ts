@@ -1,3 +1,7 @@
+/**
+ * Gives the open tests a bundled kit. Otherwise vitest would transform hundreds of unchanged
+ * modules on every run, which takes far longer than the tests.
+ */
 import fs from 'node:fs';
 import inspector from 'node:inspector';
 import { SourceMap, type SourceMapPayload } from 'node:module';

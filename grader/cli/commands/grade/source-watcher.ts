@@ -1,3 +1,6 @@
+/**
+ * Watches source files for changes. We don't use chokidar, because this is small and also polls.
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import { listFolder } from '../../../engine/install/list-folder.mjs';

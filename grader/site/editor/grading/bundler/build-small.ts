@@ -2,7 +2,8 @@
  * A minimal bundler for typical programs, so that grading can start without the 5 MB download of
  * esbuild. It accepts esbuild's options and plugins, so it enforces the same import rules. If a
  * program is invalid or unusual, this bundler throws and the caller falls back to esbuild, so only
- * esbuild ever rejects a program.
+ * esbuild ever rejects a program. We don't use Sucrase, because it accepts typos that esbuild
+ * rejects.
  */
 import path from 'node:path';
 import type {
