@@ -1,4 +1,4 @@
-/** The format of a worked answer: Markdown with `diff` blocks. See docs/authoring.md. */
+/** The format of a worked answer: Markdown with `diff` blocks. See grader/labs/README.md. */
 
 export type Hunk = {
   /** How many lines of the new file precede the hunk. */

@@ -1,4 +1,7 @@
-/** `npx tsx grader/tools/answers/edit.ts lab3`. See "Edit a worked answer" in docs/authoring.md. */
+/**
+ * `npx tsx grader/tools/answers/edit.ts lab3`.
+ * See "Edit a worked answer" in grader/labs/README.md.
+ */
 import { displayPath } from '../../engine/paths.ts';
 import { LABS } from '../../labs/index.ts';
 import { editFolder, syncAnswers } from './sync-answers.ts';
