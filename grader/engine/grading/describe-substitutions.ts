@@ -2,7 +2,7 @@
 import type { Lab } from '../../kit/manifest.ts';
 import { joinNames } from '../../kit/values.ts';
 import { groupBy } from '../base/group-by.ts';
-import { formatLabNames } from '../programs/dependency-labs.ts';
+import { formatLabNames } from '../programs/base-names.ts';
 import type { Grade, PartOnFallback } from './grade-result.ts';
 import type { GradedScenario } from './score.ts';
 

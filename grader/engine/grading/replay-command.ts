@@ -1,5 +1,5 @@
 import { escapeControlChars } from '../base/escape-control-chars.ts';
-import type { DependencySource } from '../programs/dependency-labs.ts';
+import type { DependencySource } from '../programs/base-names.ts';
 import type { GradedScenario } from './score.ts';
 import { deriveSeedKey, type SeedSource } from '../base/salt.ts';
 

@@ -4,7 +4,6 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import * as z from 'zod';
 import { joinNames } from '../../kit/values.ts';
 import { blankComments } from '../loader/blank-comments.ts';
 import type { SubmissionBundle } from '../loader/bundle-submission.ts';
@@ -13,39 +12,8 @@ import { findInBundle, type FindSource } from '../loader/find-in-bundle.ts';
 import { isCourseFile, type Dependencies, type ProvidedFiles } from '../loader/program-folder.ts';
 import { StackMapper, type SourceLocation } from '../loader/stack-mapper.ts';
 import { resolveDisplayPath, solutionEntry, studentEntry, ROOT } from '../paths.ts';
+import { type DependencySource, listReferenceLabs, formatLabNames } from './base-names.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
-
-/**
- * The `--base` option, which selects the code to use for a lab's dependencies: the reference
- * solution, the student's own labs, or a program's path relative to the workspace. A value such as
- * `solution:lab4` selects the reference for that lab, and the student's code for the others.
- */
-export const BaseSchema = z.union([
-  z.literal(['solution', 'mine']),
-  z.templateLiteral(['solution:', z.string()]),
-  z.templateLiteral([z.string(), '.ts']),
-]);
-export type DependencySource = z.infer<typeof BaseSchema>;
-
-/** Whether grading uses only this base. Otherwise it also tries the reference solutions. */
-export const isFixedBase = (base: DependencySource | undefined): boolean =>
-  base !== undefined && base !== 'mine';
-
-/** Returns the `--base` that uses these labs of the student's, or undefined if that is all. */
-export function nameBase(
-  { lower }: Lab,
-  studentLabs: readonly Lab[],
-): DependencySource | undefined {
-  const replaced = lower.filter((dep) => !studentLabs.includes(dep)).map(({ id }) => id);
-  if (replaced.length === 0) return undefined;
-  return studentLabs.length === 0 ? 'solution' : `solution:${replaced.join('+')}`;
-}
-
-/** Lists the IDs of the labs for which `base` selects the reference solution by name. */
-export function listReferenceLabs({ lower }: Lab, base: string | undefined): string[] {
-  if (base === 'solution') return lower.map(({ id }) => id);
-  return base?.startsWith('solution:') ? base.slice('solution:'.length).split('+') : [];
-}
 
 export const listDependencyLabs = ({ lower }: Lab): Lab[] => [...lower];
 
@@ -144,9 +112,6 @@ export function findNeededSteps({ needs }: Part, missing: readonly MissingStep[]
   );
   return needed.filter(({ lab }, i) => needed.findIndex((other) => other.lab === lab) === i);
 }
-
-export const formatLabNames = (ids: readonly string[]): string =>
-  joinNames(ids.map((id) => `Lab ${id.slice(3)}`));
 
 export const describeAbsentLabs = (absent: readonly Lab[]): string[] =>
   absent.map(

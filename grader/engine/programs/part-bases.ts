@@ -1,6 +1,6 @@
 /** Makes later runs of a part use the base (the earlier labs' code) that it was scored on. */
 import { findPartOfScenario, type Lab } from '../../kit/manifest.ts';
-import type { DependencySource } from './dependency-labs.ts';
+import type { DependencySource } from './base-names.ts';
 import type { Program, Submission } from './submission.ts';
 
 /** The bases of the parts that were scored on a fallback, by part ID. */

@@ -2,7 +2,7 @@ import type { Lab } from '../../kit/manifest.ts';
 import { quoteForShell } from '../base/quote-for-shell.ts';
 import { BUNDLING_MODES } from '../loader/bundling-modes.ts';
 import { displayPath, solutionEntry } from '../paths.ts';
-import type { DependencySource } from './dependency-labs.ts';
+import type { DependencySource } from './base-names.ts';
 
 /** Returns the command-line flags that select a program, for commands that a report suggests. */
 export const programFlags = (

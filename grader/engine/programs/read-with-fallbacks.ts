@@ -8,13 +8,8 @@ import { GraderFault } from '../faults/grader-fault.ts';
 import type { TaskRunner } from '../host/host-pool.ts';
 import { BundleError, OverloadBundleError } from '../loader/bundle-submission.ts';
 import { solutionEntry } from '../paths.ts';
-import {
-  chooseDependencyPrograms,
-  formatLabNames,
-  isFixedBase,
-  listStudentLabs,
-  type DependencySource,
-} from './dependency-labs.ts';
+import { formatLabNames, isFixedBase, type DependencySource } from './base-names.ts';
+import { chooseDependencyPrograms, listStudentLabs } from './dependency-labs.ts';
 import { readSubmission, type Program, type Submission } from './submission.ts';
 
 /** Lists the subsets that aren't empty, smallest first. */

@@ -6,7 +6,7 @@ import { HostPool } from '../../../engine/host/host-pool.ts';
 import { BundleError } from '../../../engine/loader/bundle-submission.ts';
 import { toOriginalPath } from '../../../engine/loader/skeletons.ts';
 import { studentEntry } from '../../../engine/paths.ts';
-import { formatLabNames } from '../../../engine/programs/dependency-labs.ts';
+import { formatLabNames } from '../../../engine/programs/base-names.ts';
 import { readSubmission, type Submission } from '../../../engine/programs/submission.ts';
 import { createBoardPlayer } from '../../game/own/create-board-player.ts';
 import type { CreateBoardLab } from '../../game/own/board-lab.ts';
