@@ -42,7 +42,7 @@ test('the minimal files type-check, lead to step A1, and skip the helpers’ tab
   for (const lab of labs) followAssignment(course, lab);
   for (const { id } of labs.filter((lab) => isTested(lab.id))) {
     const report = run('grade', `${id}a1`, '--jobs', '1');
-    expect(report).toMatch(/Next: step A1 .*\nOpen labs\S+ and fill in/);
+    expect(report).toMatch(/Next: step A1 (.+\n)+Open labs\S+ and fill in/);
     expect(report).not.toContain('type error');
   }
 
