@@ -98,6 +98,7 @@ export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
     ...passes,
   },
   'an arrow in a comment': { top: '// client --> server', ...passesEsbuild },
+  'an HTML comment in a string': { line: "console.log('<!--');", ...passesEsbuild },
   'a namespace, and a variable that changes': {
     top: "import { count, Up } from './more.ts';",
     line: 'Up.add(); console.log(count);',
@@ -137,6 +138,6 @@ export const ODD_PROGRAMS: Readonly<Record<string, Change & Expected>> = {
     more: 'export {};',
     ...refused,
   },
-  'a forbidden character sequence': { line: "console.log('<!--');", ...refused },
+  'a call of eval': { line: "eval('1');", ...refused },
   'await outside of a function': { top: 'await 0;', ...refused },
 };
