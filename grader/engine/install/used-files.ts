@@ -48,9 +48,13 @@ const listStrings = (code: string): string[] =>
     quote ? text.slice(1, -1).replaceAll(COMPUTED, '*') : [],
   );
 
-/** Whether code that isn't part of the tools imports `node:fs`. */
-export const readsFiles = (file: string, code: string): boolean =>
-  !isToolCode(file) && listStrings(code).some((text) => FILE_SYSTEM.test(text));
+/** Removes the imports that can't affect a run. */
+export const removeTypeImports = (code: string): string =>
+  code.replaceAll(/^\s*(import|export) type [^'";]*\bfrom\s*['"].*?['"]/gm, '');
+
+/** Whether code imports `node:fs`. */
+export const readsFiles = (code: string): boolean =>
+  listStrings(code).some((text) => FILE_SYSTEM.test(text));
 
 /** Returns the name of the lab's folder that a file is in, such as `lab1-rpc`. */
 export const findLabFolder = (file: string): string | undefined => LAB_FOLDER.exec(file)?.[1];
@@ -139,17 +143,19 @@ class UseFinder {
  * Finds the files that some code uses, directly or through the files that are found.
  * @param code the text of each file to start from, by its path in the course
  * @param isWanted whether to include a file, and search it in turn
+ * @param prepare removes the parts of a file's code that shouldn't be searched
  */
 export function findUsedFiles(
   code: Iterable<readonly [file: string, text: string]>,
   isWanted: (file: string, user: string) => boolean,
+  prepare = (text: string): string => text,
 ): Set<string> {
   const finder = new UseFinder();
   const texts = new Map(code);
   const used = new Set<string>();
   // Iteration also visits the files that are added along the way.
   for (const [user, text] of texts)
-    for (const file of finder.listUses(user, text)) {
+    for (const file of finder.listUses(user, prepare(text))) {
       if (texts.has(file) || used.has(file) || !isWanted(file, user)) continue;
       used.add(file);
       if (isCode(file)) texts.set(file, fs.readFileSync(path.join(ROOT, file), 'utf8'));
