@@ -21,24 +21,38 @@ const CORE = /^(grader\/(engine\/grading|kit)|labs\/harness(?!\/real\/))\//;
 const ENTRY_POINTS = ['grader/labs/run-scenario.ts', 'grader/labs/index.ts'];
 
 /**
- * Returns a course file that uses `node:fs` when these labs are graded. Many tools use it too, so
- * a file in their folders counts only if a lab, the suite or the core imports it.
+ * Many tools use `node:fs` too, so a file in their folders counts only if a lab, the suite or the
+ * core imports it.
  */
-export function findFileReader(
-  labs: readonly Lab[],
-  suite: SuiteFiles = new Map(),
+function search(
+  folders: readonly string[],
+  suiteCode: ReturnType<typeof listSuiteCode>,
 ): string | undefined {
-  const folders = labs.flatMap((lab) => [lab, ...lab.lower]).map(({ folder }) => folder);
   const files = listCourseFiles().filter((file) => !NEVER_GRADES.test(file));
   const code = readCode(
     files.filter((file) => CORE.test(file) || folders.includes(findLabFolder(file) ?? '')),
   );
   const skipped = new Set([...ENTRY_POINTS, ...listStudentFiles(LABS)]);
   const imported = findUsedFiles(
-    [...code, ...listSuiteCode(suite)],
+    [...code, ...suiteCode],
     (file) => !skipped.has(file) && !NEVER_GRADES.test(file),
     removeTypeImports,
   );
   const shared = files.filter((file) => !isToolCode(file) && !findLabFolder(file));
   return [...code, ...readCode([...imported, ...shared])].find(([, text]) => readsFiles(text))?.[0];
+}
+
+/** The search is slow. Like `readVersions`, assume that the course is fixed for this process. */
+const found = new Map<string, string | undefined>();
+
+/** Returns a course file that uses `node:fs` when these labs are graded, if there is one. */
+export function findFileReader(
+  labs: readonly Lab[],
+  suite: SuiteFiles = new Map(),
+): string | undefined {
+  const folders = labs.flatMap((lab) => [lab, ...lab.lower]).map(({ folder }) => folder);
+  const suiteCode = listSuiteCode(suite);
+  const key = JSON.stringify([folders, suiteCode]);
+  if (!found.has(key)) found.set(key, search(folders, suiteCode));
+  return found.get(key);
 }
