@@ -9,9 +9,9 @@ import { listStudentFiles } from '../../engine/programs/provided-files.ts';
 import { listSuiteCode } from '../../engine/suites/read-course-imports.ts';
 import type { SuiteFiles } from '../../engine/suites/suite-files.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
-import { listFilesAtStart, NEVER_GRADES, readCode } from './course-version.ts';
+import { FOR_REAL_MACHINES, listFilesAtStart, readCode } from './course-version.ts';
 import { listEscapingImports, listOutsideUses, toPackageName } from './list-outside-uses.ts';
-import { TRUSTED_READERS } from './trusted-readers.ts';
+import { isTrustedReader } from './trusted-readers.ts';
 
 export type UntrackedCode = { readonly file: string; /** What it uses. */ readonly name: string };
 
@@ -20,7 +20,11 @@ type Code = readonly (readonly [file: string, text: string])[];
 /** Matches the tools that run and score every lab. They take no outside data themselves. */
 const CORE = /^(grader\/(engine\/grading|kit)|labs\/harness(?!\/real\/))\//;
 /** Don't follow these files' imports, which lead to the loader and to every other lab. */
-const ENTRY_POINTS = ['grader/labs/run-scenario.ts', 'grader/labs/index.ts'];
+const ENTRY_POINTS = [
+  'grader/labs/run-scenario.ts',
+  'grader/labs/index.ts',
+  'grader/labs/former-names/kit.ts',
+];
 
 function findUse(
   code: Code,
@@ -35,34 +39,36 @@ function findUse(
 
 /** A trusted reader counts too if a lab, the suite or the core imports it. */
 function searchCourse(folders: readonly string[], suiteCode: Code): UntrackedCode | undefined {
-  const files = listFilesAtStart().filter((file) => !NEVER_GRADES.test(file));
+  const files = listFilesAtStart().filter((file) => !FOR_REAL_MACHINES.test(file));
   const code = readCode(
     files.filter((file) => CORE.test(file) || folders.includes(findLabFolder(file) ?? '')),
   );
   const skipped = new Set([...ENTRY_POINTS, ...listStudentFiles(LABS)]);
   const imported = findUsedFiles(
     [...code, ...suiteCode],
-    (file) => !skipped.has(file) && !NEVER_GRADES.test(file),
+    (file) => !skipped.has(file),
     removeTypeImports,
   );
-  const shared = files.filter(
-    (file) => !CORE.test(file) && !findLabFolder(file) && !TRUSTED_READERS.has(file),
+  const shared = readCode(files.filter((file) => !CORE.test(file) && !findLabFolder(file))).filter(
+    ([file, text]) => !isTrustedReader(file, text),
   );
-  return findUse([...code, ...readCode([...new Set([...imported, ...shared])])], (file, text) => [
+  return findUse([...code, ...readCode([...imported]), ...shared], (file, text) => [
     ...listOutsideUses(text),
     ...listEscapingImports(file, text),
   ]);
 }
 
-/** A suite's version covers its environment variables, and the packages among its files. */
+/** A suite's version covers the packages among its files, and the variables in its own code. */
 function searchSuite(suite: SuiteFiles): UntrackedCode | undefined {
   const files = [...suite.keys()];
   const isAmongFiles = (name: string): boolean =>
     files.some((file) => file.includes(`node_modules/${toPackageName(name)}/`));
   return findUse(
     files.filter(isCode).map((file) => [file, String(suite.get(file))]),
-    (_, text) =>
-      listOutsideUses(text).filter((name) => name !== 'process.env' && !isAmongFiles(name)),
+    (file, text) =>
+      listOutsideUses(text).filter((name) =>
+        name === 'process.env' ? file.includes('node_modules/') : !isAmongFiles(name),
+      ),
   );
 }
 

@@ -18,7 +18,7 @@ const USE = new RegExp(
   [
     String.raw`${BEFORE_SPECIFIER}(?<specifier>[^.#'"\s][^'"\n]*)['"]`,
     String.raw`(?<![.#])\b(?<loader>import|require)\((?!\s*(['"])[^'"\n]*\3\s*[,)])`,
-    String.raw`\bprocess(?:\??\.(?:${PROPERTY})\b|(?=\[))|(?<==\s?)process(?![\w.(])`,
+    String.raw`\bprocess(?:\??\.(?:${PROPERTY})\b|(?=\[))|(?<==\s?|globalThis\.)process(?![\w.(])`,
     String.raw`(?<=(?:await|return|[=(>])\s?|globalThis\.)fetch(?=\()`,
   ].join('|'),
   'g',
@@ -58,3 +58,8 @@ export const listEscapingImports = (file: string, code: string): string[] =>
     const target = path.posix.join(alias ? '.' : path.posix.dirname(file), rest);
     return target.startsWith('../') ? alias + rest : [];
   });
+
+/** Counts the code's outside uses and its calls to read a file or start a process. */
+export const countReads = (code: string): number =>
+  listOutsideUses(code).length +
+  [...code.matchAll(/\b(readFile\w*|readSync|createReadStream|spawn)\(/g)].length;

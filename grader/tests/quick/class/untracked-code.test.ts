@@ -2,8 +2,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { listFilesAtStart, readCode } from '../../../class/grading/course-version.ts';
 import { findUntrackedCode } from '../../../class/grading/find-untracked-code.ts';
-import { listEscapingImports, listOutsideUses } from '../../../class/grading/list-outside-uses.ts';
-import { TRUSTED_READERS } from '../../../class/grading/trusted-readers.ts';
+import {
+  countReads,
+  listEscapingImports,
+  listOutsideUses,
+} from '../../../class/grading/list-outside-uses.ts';
+import { TRUSTED_READS } from '../../../class/grading/trusted-readers.ts';
 import { LABS } from '../../../labs/index.ts';
 
 const USES = [
@@ -16,6 +20,7 @@ const USES = [
   ["import { env } from 'node:process';", 'node:process'],
   ['const text = `${process.env.POINTS} points`;', 'process.env'],
   ['const { env } = process;', 'process'],
+  ['const { env } = globalThis.process;', 'process'],
   ["process.getBuiltinModule('fs');", 'process.getBuiltinModule'],
   ["await import('./' + name);", 'import() with a computed name'],
   ['await import(`./${name}.json`);', 'import() with a computed name'],
@@ -53,15 +58,15 @@ test('only a path that leaves the course escapes', () => {
 });
 
 test("the course's own labs can be graded on a queue, and keep their grades", () => {
-  // If this names a new tool that takes no test's data, add it to trusted-readers.ts.
+  // If this names a tool that takes no test's data, update trusted-readers.ts.
   expect(findUntrackedCode(LABS)).toBeUndefined();
 });
 
-test('only the files that need it are trusted', () => {
-  const readers = readCode(listFilesAtStart().filter((file) => TRUSTED_READERS.has(file)))
+test('only the files that need it are trusted, and only for the reads that they have', () => {
+  const counts = readCode(listFilesAtStart().filter((file) => TRUSTED_READS.has(file)))
     .filter(([, text]) => listOutsideUses(text).length > 0)
-    .map(([file]) => file);
-  expect(new Set(readers)).toEqual(TRUSTED_READERS);
+    .map(([file, text]) => [file, countReads(text)]);
+  expect(Object.fromEntries(counts)).toEqual(Object.fromEntries(TRUSTED_READS));
 });
 
 const searchSuite = (files) =>
@@ -71,4 +76,7 @@ test("what a suite's version covers is tracked", () => {
   const lab = "import 'sum'; process.env.SEEDS;";
   expect(searchSuite({ 'lab.ts': lab, 'node_modules/sum/index.js': '' })).toBeUndefined();
   expect(searchSuite({ 'lab.ts': lab })).toEqual({ file: 'lab.ts', name: 'sum' });
+  // The version leaves out the variables that a package reads.
+  const file = 'node_modules/sum/index.js';
+  expect(searchSuite({ [file]: 'process.env.SEEDS;' })).toEqual({ file, name: 'process.env' });
 });
