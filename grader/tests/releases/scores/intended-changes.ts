@@ -6,19 +6,4 @@ export type IntendedChange = {
 };
 
 /** The scores that have changed on purpose since the newest release. Each release empties this. */
-export const INTENDED_CHANGES: readonly IntendedChange[] = [
-  {
-    changelog: "a part gets its best score on the student's own earlier labs or on the reference",
-    differences: {
-      lab4: /extensible program with (?!no edit|a printed arrow).*: (fail|vacuous) \S+ → pass/,
-      lab5: /extensible program with (?!no edit|a printed arrow).*: (fail|vacuous) \S+ → pass/,
-    },
-  },
-  {
-    changelog: 'Text in a string, a template or a regular expression never gets a program rejected',
-    differences: {
-      lab4: /with a printed arrow: fail \S+ → pass/,
-      lab5: /with a printed arrow: fail \S+ → pass/,
-    },
-  },
-];
+export const INTENDED_CHANGES: readonly IntendedChange[] = [];
