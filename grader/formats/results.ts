@@ -77,7 +77,7 @@ const MAX_PROOF_CHARS = 300;
  * hides the scenario's details.
  */
 function evidenceLines({ failure }: Scenario): string[] {
-  const { proof = [], story, lastEvents = [], homeReplay } = failure ?? {};
+  const { proof = [], story, lastEvents = [], homeReplay, onReference } = failure ?? {};
   const steps = proof.map(({ at, node, text, place }) => {
     const where = place ? ` (${toRepositoryPath(place)})` : '';
     return escapeLine(`${at} ms  ${node}  ${cutText(text, MAX_PROOF_CHARS)}${where}`);
@@ -87,6 +87,8 @@ function evidenceLines({ failure }: Scenario): string[] {
     ...sectionLines('Proof:', steps),
     ...sectionLines('Faults in this run:', faults),
     ...sectionLines('To replay this run on your computer:', homeReplay ? [homeReplay] : []),
+    ...(onReference ? [onReference.text] : []),
+    ...sectionLines('To replay that run:', onReference?.homeReplay ? [onReference.homeReplay] : []),
     ...sectionLines('The last events:', lastEvents),
   ];
 }

@@ -38,7 +38,7 @@ function withHomeReplay(row: GradedScenario): GradedScenario {
   return { ...row, failure: { ...failure, replay } };
 }
 
-export const hideSecrets = (grade: Grade, suite: CustomSuite | undefined): Grade =>
+const hideSecrets = (grade: Grade, suite: CustomSuite | undefined): Grade =>
   suite
     ? hideScenarios(grade, suite)
     : { ...grade, rows: grade.rows.map(withoutReplay), ...mapOwnFailures(grade, withHomeReplay) };

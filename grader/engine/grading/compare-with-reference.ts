@@ -2,6 +2,7 @@ import type { LabKit } from '../../kit/lab-kit.ts';
 import type { Program } from '../programs/submission.ts';
 import type { Grade, PartOnFallback } from './grade-result.ts';
 import { findRule } from './order-failures.ts';
+import { addReferenceFailure } from './reference-failure.ts';
 import { runScenarios, type GradeSetup, type ScenarioOptions } from './run-scenarios.ts';
 import type { DependencyContext, GradedScenario } from './score.ts';
 
@@ -26,7 +27,8 @@ export async function compareWithReference(
   const violatesLowerRule = (row: GradedScenario): boolean => findRule(row, kit)?.lab !== undefined;
   const ownFailures = (grade.fallbacks ?? []).flatMap(({ ownFailure }) => ownFailure ?? []);
   const failed = [...grade.rows, ...ownFailures.filter(violatesLowerRule)].filter(
-    ({ failure }) => failure?.dependencies,
+    // Hangs aren't cached, so don't wait for one again.
+    ({ failure }) => failure?.dependencies && failure.onReference?.verdict !== 'hung',
   );
   const reference = failed.length > 0 && (await submission.bundleOnReference?.());
   if (!reference) return grade;
@@ -41,20 +43,26 @@ export async function compareWithReference(
   const workers = { onProgress: (): void => {} };
   const setup = { suite, submission: onReference, programFlags, workers, runner };
   const entries = suite.filter(({ id }) => failed.some((row) => row.id === id));
-  const results = new Map<string, DependencyContext['reference']>();
+  const results = new Map<string, GradedScenario>();
   for await (const event of runScenarios(entries, setup, options))
-    if (event.type === 'verdict') results.set(event.row.id, summarize(event.row));
+    if (event.type === 'verdict') results.set(event.row.id, event.row);
 
   const addResult = (row: GradedScenario): GradedScenario => {
     const result = results.get(row.id);
     if (!row.failure?.dependencies || !result) return row;
-    const dependencies = { ...row.failure.dependencies, reference: result };
-    return { ...row, failure: { ...row.failure, dependencies } };
+    const summary = summarize(result);
+    const dependencies = { ...row.failure.dependencies, ...(summary && { reference: summary }) };
+    const compared = { ...row, failure: { ...row.failure, dependencies } };
+    return addReferenceFailure(compared, result, {
+      ...dependencies,
+      flags: programFlags('solution'),
+    });
   };
   const addCulprit = (fallback: PartOnFallback): PartOnFallback => {
     const { ownFailure } = fallback;
     const rule = ownFailure && findRule(ownFailure, kit);
-    const isMisuse = ownFailure && results.get(ownFailure.id)?.rule === rule?.id;
+    const isMisuse =
+      ownFailure && results.get(ownFailure.id)?.failure?.violation?.rule === rule?.id;
     return isMisuse ? fallback : { ...fallback, culprit: rule?.lab };
   };
   const fallbacks = grade.fallbacks?.map(addCulprit);

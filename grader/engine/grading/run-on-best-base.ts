@@ -17,7 +17,9 @@ import {
 } from './base-contest.ts';
 import type { GradeEvent } from './grade-events.ts';
 import type { Grade, PartOnFallback } from './grade-result.ts';
+import { KnownLoops } from './known-loops.ts';
 import { isPassed } from './part-state.ts';
+import { addReferenceFailure } from './reference-failure.ts';
 import {
   isPastHangs,
   runScenarios,
@@ -45,11 +47,13 @@ class BestBaseRun {
   readonly #options: ScenarioOptions;
   readonly #contests = new Map<string, Contest>(); // By part ID.
   readonly #announced = new Set<string>();
+  readonly #loops: KnownLoops;
 
   constructor(chosen: readonly SuiteEntry[], setup: GradeSetup, options: ScenarioOptions) {
     this.#chosen = chosen;
     this.#setup = setup;
     this.#options = options;
+    this.#loops = new KnownLoops(setup.runner, chosen.length);
     for (const [part, entries] of groupBy(chosen, (entry) => entry.part.id))
       this.#contests.set(part, {
         entries,
@@ -68,7 +72,8 @@ class BestBaseRun {
 
   get result(): ScoredRuns {
     const contests = [...this.#contests.values()];
-    const rows = new Map(contests.flatMap(listFinalRows).map((row) => [row.id, row]));
+    const finalRows = contests.flatMap((contest) => this.#listComparedRows(contest));
+    const rows = new Map(finalRows.map((row) => [row.id, row]));
     const fallbacks = contests.filter(isDecided).flatMap((one) => this.#describeFallback(one));
     const allRows = contests.flatMap(({ attempts }) =>
       attempts.flatMap((attempt) => [...attempt.rows.values()]),
@@ -78,6 +83,20 @@ class BestBaseRun {
       ...(fallbacks.length > 0 && { fallbacks }),
       ...(hasEngineCrash(allRows) && { hasEngineCrash: true }),
     };
+  }
+
+  /** Lists a part's rows, noting which of them failed differently on the reference. */
+  #listComparedRows(contest: Contest): GradedScenario[] {
+    const { attempts } = contest;
+    const reference = attempts.find(({ program }) => program.studentLabs.length === 0);
+    return listFinalRows(contest).map((row) => {
+      const attempt = attempts.find(({ rows }) => rows.get(row.id) === row);
+      return addReferenceFailure(row, reference?.rows.get(row.id), {
+        lab: this.#options.target.lab.id,
+        lower: attempt?.program.studentLabs.map(({ id }) => id) ?? [],
+        flags: this.#setup.programFlags('solution'),
+      });
+    });
   }
 
   #describeFallback(contest: Contest): PartOnFallback[] {
@@ -144,7 +163,13 @@ class BestBaseRun {
       return this.#setup.afterBatch?.([...new Set([...earlier, ...fresh])], untried);
     };
 
-    const setup = { ...this.#setup, submission, skips, afterBatch };
+    const runTask: GradeSetup['runTask'] = (program, task) => {
+      const part = entries.find(({ id }) => id === task.scenario)?.part.id ?? '';
+      const bases = this.#contests.get(part)?.attempts.map((attempt) => attempt.program) ?? [];
+      return this.#loops.run(program, task, bases);
+    };
+
+    const setup = { ...this.#setup, submission, skips, afterBatch, runTask };
     for await (const event of runScenarios(entries, setup, this.#options)) {
       if (event.type === 'verdict') {
         attempts.get(event.row.part)?.rows.set(event.row.id, event.row);

@@ -14,10 +14,11 @@ function mergeResults(earlier: ScenarioResult, later: ScenarioResult): ScenarioR
   const failures = later.failures.map((failure) =>
     earlier.failures.length > 0 ? { ...failure, tail: [] } : failure,
   );
-  const { hasPrints: _, ...rest } = later;
+  const { hasPrints: _, hasGivenUp, ...rest } = later;
   return {
     ...rest,
     ...(earlier.hasPrints && { hasPrints: true }),
+    ...(earlier.hasGivenUp && hasGivenUp && { hasGivenUp }),
     ran: earlier.ran + later.ran,
     passed: earlier.passed + later.passed,
     failures: [...earlier.failures, ...failures],
@@ -113,12 +114,15 @@ export class ScenarioRun {
   }
 
   #createTask(batch: number): RunTask {
-    const { seeds, minSeeds = seeds.length } = this.#task;
+    const { givesUpAfter, ...task } = this.#task;
+    const { seeds, minSeeds = seeds.length } = task;
     const [from = 0, to] = this.#starts.slice(batch, batch + 2);
     // Spare seeds only add coverage, which no longer matters after a failure.
     const lastBatchEnd = this.#merged?.failures.length ? minSeeds : seeds.length;
+    const mayGiveUp = to === undefined && this.#merged?.hasGivenUp && givesUpAfter !== undefined;
     return {
-      ...this.#task,
+      ...task,
+      ...(mayGiveUp && { givesUpAfter: givesUpAfter - from }),
       seeds: seeds.slice(from, to ?? lastBatchEnd),
       minSeeds: (to ?? minSeeds) - from,
       ...(to === undefined && this.#merged && { witnessed: this.#merged.witnessed }),

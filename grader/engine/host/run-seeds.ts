@@ -24,7 +24,7 @@ export async function runSeeds(task: RunTask, context: TaskContext): Promise<Sce
 
   for (const { number, seed } of seeds) {
     // The seeds after `minSeeds` are spares, which only serve to meet a missed coverage condition.
-    if (tally.ran >= minSeeds && tally.isDecided(options.scenario)) break;
+    if (tally.ran >= minSeeds && (tally.isDecided(options.scenario) || tally.isHopeless)) break;
 
     const observers = watcher.listObservers(tally.ran === 0);
     const run = task.knownOutcome ?? (await runSeed({ ...options, observers }, { number, seed }));
@@ -50,6 +50,7 @@ class SeedTally {
   readonly #failures: TracedRun[] = [];
   readonly #witnessed: Set<string>; // The coverage conditions (*witnesses*) met so far.
   #missedWitnessReasons: Readonly<Record<string, string>> = {};
+  #hasGivenUp = true; // Whether every run has.
   #passed = 0;
   #events = 0;
   #budgetedEvents = 0; // The events that count toward the task's `eventBudget`.
@@ -76,6 +77,10 @@ class SeedTally {
     return eventBudget !== undefined && this.#budgetedEvents >= eventBudget.events;
   }
 
+  get isHopeless(): boolean {
+    return this.#hasGivenUp && this.ran >= (this.#task.givesUpAfter ?? Infinity);
+  }
+
   /** Whether a seed has failed, or every coverage condition has been met. */
   isDecided({ witnesses }: Scenario): boolean {
     return this.hasFailure || Object.keys(witnesses).every((name) => this.#witnessed.has(name));
@@ -92,6 +97,7 @@ class SeedTally {
     this.#virtualMs += run.at;
     if (run.measured) this.#measured = keepWorst(this.#measured, run.measured);
 
+    this.#hasGivenUp &&= run.hasGivenUp === true;
     for (const name of run.witnessed) this.#witnessed.add(name);
     // For each missed condition, keep the reason from the earliest run that gives one.
     this.#missedWitnessReasons = { ...run.missedWitnessReasons, ...this.#missedWitnessReasons };
@@ -121,6 +127,7 @@ class SeedTally {
       failures: this.#failures,
       witnessed: [...this.#witnessed],
       missedWitnessReasons: this.#missedWitnessReasons,
+      ...(this.#hasGivenUp && this.ran > 0 && { hasGivenUp: true }),
       digests: this.#digests.join(' '),
       events: this.#events,
       virtual: this.#virtualMs,

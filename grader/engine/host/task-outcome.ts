@@ -11,6 +11,8 @@ export type TaskOutcome<T extends Task = RunTask> =
       readonly exceeded: ExceededLimit;
       /** The number of seeds that had finished. */
       readonly done: number;
+      /** Whether `exceeded.stack` starts at the head of the loop that didn't end. */
+      readonly isAtLoop?: true;
       /** The latest event sample from the interrupted run, if that run was very long. */
       readonly sample?: EventSample | undefined;
       /** What the run printed, if the task set `hangsAt`. */

@@ -14,7 +14,9 @@ export const visibilityOf = ({ manifest }: HidingSuite, id: string): Visibility 
 export function withoutReplay({ printsReplay: _prints, ...row }: GradedScenario): GradedScenario {
   if (!row.failure) return row;
   const { replay: _, ...failure } = row.failure;
-  return { ...row, failure };
+  if (!failure.onReference) return { ...row, failure };
+  const { command: _command, ...onReference } = failure.onReference;
+  return { ...row, failure: { ...failure, onReference } };
 }
 
 /** Applies `change` to the failures on the student's earlier labs. It may also remove them. */
@@ -39,7 +41,11 @@ export function withSuiteFlag(row: GradedScenario, flag: string): GradedScenario
   if (flag === '') return row;
   if (printsReplay !== undefined) return { ...row, printsReplay: addFlag(printsReplay) };
   if (failure?.replay === undefined) return row;
-  return { ...row, failure: { ...failure, replay: addFlag(failure.replay) } };
+  const { replay, onReference } = failure;
+  const flagged = onReference?.command !== undefined && {
+    onReference: { ...onReference, command: addFlag(onReference.command) },
+  };
+  return { ...row, failure: { ...failure, replay: addFlag(replay), ...flagged } };
 }
 
 /** Hides the failure's details. Uses an allowlist, so new fields are hidden by default. */

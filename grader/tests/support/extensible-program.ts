@@ -46,11 +46,16 @@ export const PROGRAM_EDITS = {
     ],
   ],
   'a forgotten log': [['lab3', "env.disk.load('log') ?? { last", '{ last']],
+  'no commits': [['lab3', 'if (termAt(stored) === term) commitTo(stored);', '']],
   'a syntax error in Raft': [['lab3', 'const TICK = 10;', 'const TICK = ;']],
   'an exception in Raft': [['lab3', /^const TICK/m, "throw new Error('Not ready.');\n$&"]],
   'an endless loop in Raft': [['lab3', "    role = 'candidate';", '$&\n    while (term >= 0);']],
   // Bugs in the store
   'no giving up': [['lab4', /^ {2}env.spawn\('poll'.*/m, '']],
+  'a typo in apply': [['lab4', '{ ticket, body } = entry', '$&.command']],
+  'an endless loop in apply': [
+    ['lab4', '      const result = machine.apply', 'while (index > 0);\n$&'],
+  ],
   'a lost snapshot': [['lab4', '      machine.restore(data);\n', '']],
 } satisfies Record<string, readonly Edit[]>;
 

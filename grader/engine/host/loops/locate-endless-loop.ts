@@ -27,7 +27,7 @@ export async function locateEndlessLoop(
   run: (code: string, task: Task) => Promise<TaskOutcome<Task>>,
 ): Promise<Hang> {
   const { exceeded, done: finishedSeeds } = hang;
-  if (!['hung', 'memory', 'growing'].includes(exceeded.kind)) return hang;
+  if (hang.isAtLoop || !['hung', 'memory', 'growing'].includes(exceeded.kind)) return hang;
   // Load the parser lazily, since it's rarely needed.
   const parser = await import('./guard-loops.ts').catch(() => undefined);
   if (!parser) return hang;
@@ -44,8 +44,8 @@ export async function locateEndlessLoop(
   const stopsAtStall = stackLines.length > 0 && !loops.some(isOnStack);
   const probe = { ...task, seeds, minSeeds: 1, maxCpuMs: MAX_PROBE_CPU_MS, stopsAtStall };
   const outcome = await run(parser.guardLoops(code, loops), probe);
-  const caught = outcome.kind === 'hung' ? outcome.exceeded : undefined;
+  const caught = outcome.kind === 'hung' && outcome.isAtLoop ? outcome.exceeded : undefined;
   // Ignore a long but finite loop that ran in an earlier event.
-  if (caught?.kind !== 'hung' || caught.events !== exceeded.events) return hang;
-  return { ...hang, exceeded: { ...exceeded, stack: caught.stack } };
+  if (caught?.events !== exceeded.events) return hang;
+  return { ...hang, isAtLoop: true, exceeded: { ...exceeded, stack: caught.stack } };
 }

@@ -1,6 +1,7 @@
 /** Faults that are triggered by the store's own messages and snapshots. */
 import type { Millis, NodeId } from '#harness';
 import { snapshotIndexOnDisk } from '#kit/lab3';
+import { MAX_LOG } from '../../../../labs/lab4-kv/types.ts';
 import {
   drawDuration,
   keepLateCopies,
@@ -78,6 +79,21 @@ export async function standStill(story: KvStory, nodes: readonly NodeId[]): Prom
 const MAX_ROUNDS = 400;
 
 /**
+ * Tells the grader if the store should have taken a snapshot by now, but never has. More seeds would
+ * only wait for one again. A snapshot later in the run takes this back.
+ */
+function noteMissingSnapshot(story: KvStory): void {
+  const hasSnapshot = (): boolean =>
+    story.serverIds.some((id) => snapshotIndexOnDisk(story, id) > 0);
+  const isOverdue = story.serverIds.some((id) => story.lastApplied(id) > MAX_LOG);
+  if (story.hasGivenUp || !isOverdue || hasSnapshot()) return;
+  story.hasGivenUp = true;
+  story.on('durable', (event) => {
+    if (isSnapshotSave(event) && hasSnapshot()) story.hasGivenUp = false;
+  });
+}
+
+/**
  * Repeats `write` until `enough` of the servers (all by default) have saved a snapshot. The
  * snapshot must extend past the highest index that any of them had applied when this function was
  * called. Gives up after `MAX_ROUNDS` rounds.
@@ -91,6 +107,7 @@ export async function writeUntilSnapshot(
   const applied = Math.max(...servers.map((id) => story.lastApplied(id)));
   const isSaved = (id: NodeId): boolean => snapshotIndexOnDisk(story, id) > applied;
   for (let i = 0; i < MAX_ROUNDS && servers.filter(isSaved).length < enough; i++) await write();
+  noteMissingSnapshot(story);
 }
 
 /**

@@ -44,6 +44,13 @@ test('a failure on the winning reference is saved and replayed on the reference'
   expect(rule).not.toBe('no-throw');
 });
 
+test("the printed command shows a store's bug that its Raft hides", async () => {
+  write('no commits', 'a typo in apply');
+  const report = await run('grade 4a-first-writes', 1);
+  expect(report).not.toContain('TypeError');
+  expect(await run(/To see it: npm run (.*)/.exec(report)[1], 1)).toContain('TypeError');
+});
+
 test("a step that fails only on another base isn't blamed on an edit", async () => {
   write('a leader hint');
   await run('grade lab4a2', 0);

@@ -6,6 +6,8 @@ import { finishGrade, grade, openLabPool, runSecondLook } from '../../../engine/
 import { describeSubstitutions } from '../../../engine/grading/describe-substitutions.ts';
 import { createReport } from '../../../engine/saved/grade-reports.ts';
 import { hideScenarios } from '../../../engine/suites/hide-scenarios.ts';
+import { listTests } from '../../../formats/results.ts';
+import { findBlame } from '../../../formats/text/blame.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
 import { writeProgram } from '../../../tools/answers/program-folders.ts';
 import { editSources } from '../../../tools/edit-source.ts';
@@ -103,9 +105,62 @@ test('the report gives the failure on the own Raft, unless a suite hides it', as
   expect(hide('nothing')).toMatch(/^\["Part A [^.]*\."\]$/);
 });
 
-test("a Raft isn't blamed unless it violates a rule of Raft", async () => {
+test("an exception in Raft is a place to start, but doesn't clear the store", async () => {
   const graded = await gradeWith({ ...submit(store('an exception in Raft')), ...ONE });
-  expect(describeSubstitutions(graded)[0]).toMatch(/raft\.ts:\d+.*Not ready.*may be in your Lab 4/);
+  expect(describeSubstitutions(graded)[0]).toMatch(
+    /raft\.ts:\d+.*Not ready\. The line that threw is in your Lab 3\. Start there\./,
+  );
+});
+
+const WRITES = { ...ONE, only: '4a-first-writes' };
+const blame = ({ rows }) => findBlame(rows[0], ONE.shrinkWith.rules.rules);
+
+test.each([
+  ['no commits', 'a typo in apply', /an exception at \S+lab4-kv\/replica\.ts:\d+\./],
+  ['an exception in Raft', 'a typo in apply', /an exception at \S+lab4-kv\/replica\.ts:\d+\./],
+  ['an endless loop in Raft', 'a typo in apply', /an exception at \S+lab4-kv\/replica\.ts/],
+  ['no commits', 'an endless loop in apply', /it hangs at \S+lab4-kv\/replica\.ts:\d+\./],
+])('a Raft with %s does not hide %s', async (raftBug, storeBug, summary) => {
+  const graded = await gradeWith({ ...submit(store(raftBug, storeBug)), ...WRITES });
+  expect(graded.rows).toMatchObject([{ score: 0 }]);
+  expect(graded.rows[0].base).toBeUndefined();
+  expect(blame(graded).text).toMatch(/^On the reference Lab 3, this scenario fails in a different/);
+  expect(blame(graded).text).toMatch(summary);
+  expect(blame(graded).command).toMatch(
+    /^npm run grade 4a-first-writes -- --entry \S+ --base solution$/,
+  );
+  expect(listTests(createReport(graded))[0].message).toMatch(summary);
+});
+
+test('the same failure on both bases gets no remark', async () => {
+  const graded = await gradeWith({ ...submit(store('a typo in apply')), ...WRITES });
+  expect(graded.rows[0].failure.dependencies.reference).toMatchObject({ rule: 'no-throw' });
+  expect(blame(graded)).toBeUndefined();
+});
+
+test("a store that fails on the reference isn't cleared by a violated rule of Raft", async () => {
+  const labs = store('needless truncation', 'no giving up');
+  const graded = await gradeWith({ ...submit(labs), ...ONE, only: '4a-nobody-waits' });
+  expect(graded.rows[0].failure.violation.rule).toMatch(/^raft\//);
+  expect(blame(graded)).toMatchObject({ text: expect.stringMatching(/may be hiding a bug/) });
+
+  // A replay has no run on the reference to compare with.
+  const { onReference: _, ...failure } = graded.rows[0].failure;
+  const replayed = { failure: { ...failure, dependencies: { lab: 'lab4', lower: ['lab3'] } } };
+  expect(blame({ rows: [replayed] }).text).toMatch(/^This run breaks a rule of Lab 3, so look/);
+});
+
+test("the reference's failure reveals neither the salt, the folder nor a hidden scenario", async () => {
+  const labs = store('no commits', 'a typo in apply');
+  const graded = await gradeWith({ ...submit(labs), ...WRITES, salt: 'pepper' });
+  const hide = (shows, flag) => hideScenarios(graded, { manifest: { shows, showsFor: {} } }, flag);
+  const readCommand = (shown) => shown.rows[0].failure.onReference.command;
+
+  expect(blame(graded).command).toMatch(/-- --seed 1 --seed-key \S+ --base solution$/);
+  expect(JSON.stringify(createReport(graded))).not.toContain('pepper');
+  expect(readCommand(hide('everything', '--suites mine'))).toMatch(/solution --suites mine$/);
+  expect(readCommand(hide('everything'))).toBeUndefined();
+  expect(JSON.stringify(hide('claim'))).not.toContain('On the reference');
 });
 
 test("a Raft that doesn't build is replaced, but an error in the store stays one", async () => {
@@ -117,6 +172,15 @@ test("a Raft that doesn't build is replaced, but an error in the store stays one
   ]);
   const lab4 = editSources(labs.lab4, 'let trimmedAt = 0', 'let trimmedAt =');
   expect((await gradeWith({ ...submit({ ...labs, lab4 }), ...ONE })).buildErrors).toHaveLength(2);
+});
+
+test('a store that never snapshots gets no extra seeds', async () => {
+  const labs = store();
+  const lab4 = editSources(labs.lab4, 'index - trimmedAt >= MAX_LOG / 2', 'index < 0');
+  const options = { ...submit({ ...labs, lab4 }), only: '4c-restart', base: 'solution' };
+  expect((await gradeWith(options)).rows).toMatchObject([
+    { score: 0, seeds: { ran: 8 } },
+  ]);
 });
 
 test('--base FILE uses only that Raft', async () => {

@@ -32,7 +32,8 @@ export class TaskWatchdog {
   constructor(task: Task, now: number) {
     this.#began = this.#lastBeat = now;
     this.#maxCpuMs = ('maxCpuMs' in task && task.maxCpuMs) || MAX_CPU_MS;
-    this.#maxStallMs = task.type === 'board' ? MAX_BOARD_STALL_MS : HANG_TIMEOUT_MS;
+    const maxEventMs = ('maxEventMs' in task && task.maxEventMs) || HANG_TIMEOUT_MS;
+    this.#maxStallMs = task.type === 'board' ? MAX_BOARD_STALL_MS : maxEventMs;
   }
 
   noteBeat(place: RunPlace, now: number): void {

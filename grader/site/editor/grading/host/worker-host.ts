@@ -96,7 +96,8 @@ class WorkerHost implements Host {
       this.#settle({ kind: 'refused', error: answer.error ?? '' });
     } else if (answer.type === 'ready') this.#settle({ kind: 'ready' });
     else if (answer.type === 'result') this.#settle({ kind: 'result', result: answer.result });
-    else if (answer.type === 'looping') this.#settleAsHung(answer.alarm);
+    else if (answer.type === 'looping')
+      this.#settle({ ...this.#toHang(answer.alarm), isAtLoop: true });
     else if (answer.type === 'too-long') this.#stop({ kind: 'too-long', ...NOWHERE });
     else this.#settle({ kind: 'broken', error: answer.error });
   }
@@ -114,13 +115,13 @@ class WorkerHost implements Host {
     resolve?.(outcome.kind === 'hung' ? { ...outcome, prints } : outcome);
   }
 
-  #settleAsHung(exceeded: ExceededLimit): void {
-    this.#settle({ kind: 'hung', exceeded, done: this.watchdog?.done ?? 0, sample: this.#sample });
+  #toHang(exceeded: ExceededLimit): Extract<Outcome, { kind: 'hung' }> {
+    return { kind: 'hung', exceeded, done: this.watchdog?.done ?? 0, sample: this.#sample };
   }
 
   /** Reports that the program exceeded a limit, and terminates the worker. */
   #stop(exceeded: ExceededLimit): void {
-    this.#settleAsHung(exceeded);
+    this.#settle(this.#toHang(exceeded));
     this.end();
   }
 

@@ -35,10 +35,16 @@ const throwing = startAfter(() => {
 const ignoredRules = kit.rules.rules.filter((rule) => rule.judgesSpeed).map(({ id }) => id);
 
 /** Grades a story with 8 default seeds. The program stalls, except on the seeds in `awake`. */
-async function gradeStalling(awake: Record<number, NodeProgram>, seeds?: number, events?: number) {
+async function gradeStalling(
+  awake: Record<number, NodeProgram>,
+  seeds?: number,
+  events?: number,
+  givesUp = (_seed: number) => false,
+) {
   let number = 0;
   const run: typeof scenario.run = (story) => {
     number = seedNumber(story);
+    story.hasGivenUp = givesUp(number);
     return scenario.run(story);
   };
   const program: NodeProgram = (...args) => (awake[number] ?? stalling)(...args);
@@ -74,4 +80,21 @@ test('a bug on an extra seed counts, even if a later seed would pass', async () 
 test('the event budget ends the search, but never before twice the requested seeds', async () => {
   expect(await gradeStalling({}, undefined, 1)).toEqual(['vacuous', 0, 21]);
   expect(await gradeStalling({}, 30, 1)).toEqual(['vacuous', 0, 61]);
+});
+
+test.each([
+  [undefined, 8],
+  [1, 8],
+  [30, 30],
+])('no extra seed runs if every default seed gave up (--seeds %s)', async (seeds, ran) => {
+  expect(await gradeStalling({}, seeds, undefined, () => true)).toEqual(['vacuous', 0, ran]);
+});
+
+test.each([1, 8])('the extra seeds run if seed %s did not give up', async (hopeful) => {
+  const givesUp = (seed) => seed !== hopeful;
+  expect(await gradeStalling({ 12: solution }, 1, undefined, givesUp)).toEqual([
+    'pass',
+    scenario.points,
+    12,
+  ]);
 });
