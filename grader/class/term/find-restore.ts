@@ -41,6 +41,9 @@ export type Restore =
   /** The table is a backup that has no ledger. Its cells count as edits. */
   | { readonly kind: 'no ledger'; readonly backup: string };
 
+/** The ledger to continue from. `restore` is set if the table or the ledger has been replaced. */
+type LedgerChoice = { readonly ledger: Ledger | undefined; readonly restore?: Restore };
+
 type Candidate = Comparison & { readonly backup: BackupFiles; readonly isMissing: boolean };
 
 /** Lists the distinct backups, the closest to the table first. */
@@ -112,11 +115,7 @@ const seemsTyped = (bytes: Buffer, backup: Ledger, current: Comparison | undefin
   isDeepStrictEqual(backup.columnKeys, current.ledger.columnKeys);
 
 /** Handles a backup's ledger that has replaced the table's own. @throws UsageError */
-function acceptRestoredLedger(
-  files: ClassFiles,
-  saved: Ledger,
-  editCount: number,
-): { ledger: Ledger | undefined; restore: Restore } {
+function acceptRestoredLedger(files: ClassFiles, saved: Ledger, editCount: number): LedgerChoice {
   const backups = listBackups(files.table);
   const left = editCount > 0 && findLoneTable(backups, saved.tableDigest);
   const newest = backups.find(({ table }) => table === findBackupTable(files.table, 0));
@@ -125,6 +124,71 @@ function acceptRestoredLedger(
   throw new UsageError(
     `You restored a backup's ledger, but not its table. Rename ${left} to ${files.table} too.`,
   );
+}
+
+/** What the files on disk say about where the table came from. */
+type Evidence = {
+  readonly bytes: Buffer;
+  /** The ledger next to the table. */
+  readonly saved: Ledger | undefined;
+  /** How the table differs from `saved`. */
+  readonly current: Comparison | undefined;
+  /** The number of cells that differ. It's 0 without a ledger, which leaves nothing to compare. */
+  readonly distance: number;
+  /** The backups whose mark the table has, so that it must be a copy of one of them. */
+  readonly copied: readonly BackupFiles[];
+  /** The number of backups that have lost their table. */
+  readonly missingCount: number;
+};
+
+/** Whether a backup explains the table better than the table's own ledger does. */
+function isBetterMatch(candidate: Candidate, evidence: Evidence): boolean {
+  const { current, distance, copied, missingCount } = evidence;
+  // A run that crashed right after its backup has left nothing to undo.
+  if (current && hasSameFacts(candidate.edited, current.edited)) return false;
+  if (candidate.distance < distance || copied.includes(candidate.backup)) return true;
+
+  // Several missing tables have probably been deleted, not renamed.
+  return candidate.distance === distance && candidate.isMissing && missingCount === 1;
+}
+
+/** @param matches the backups that explain the table, the closest first */
+function chooseBackup(matches: readonly Candidate[], missingCount: number): Candidate | undefined {
+  const [closest] = matches;
+  // If a backup was renamed and a different one was then copied over it, the copy is exact.
+  if (closest?.distance === 0 || missingCount !== 1) return closest;
+  return matches.find(({ isMissing }) => isMissing) ?? closest;
+}
+
+/** Continues from the best backup's ledger, unless the table merely resembles that backup. */
+function restoreBackup(
+  best: Candidate,
+  matches: readonly Candidate[],
+  { bytes, saved, current, distance, copied }: Evidence,
+): LedgerChoice {
+  const { backup, isMissing: wasRenamed } = best;
+  const digest = best.ledger.tableDigest;
+  const isCertain = wasRenamed || copied.includes(backup);
+  if (!isCertain && (best.distance > 0 || seemsTyped(bytes, best.ledger, current)))
+    return { ledger: saved, restore: { kind: 'similar', digest } };
+
+  const isRival = ({ ledger }: Candidate): boolean =>
+    ledger.tableDigest === digest && !hasSameFacts(ledger, best.ledger);
+  const restore: Restore = {
+    kind: 'table',
+    backup: backup.table,
+    isCertain,
+    isResaved: !isCertain && digest !== digestOf(bytes),
+    undone: saved,
+    sharedDigest: !wasRenamed && matches.some(isRival) ? digest : undefined,
+  };
+
+  const ledger = adopt(best.ledger);
+  if (ledger && saved) {
+    keepUndoneScores(ledger, saved);
+    if (!isCertain) noteUncertainRestore(ledger, saved, distance);
+  }
+  return { ledger, restore };
 }
 
 /**
@@ -137,48 +201,31 @@ export function findRestore(
   files: ClassFiles,
   saved: Ledger | undefined,
   encoding: string | undefined,
-): { ledger: Ledger | undefined; restore?: Restore } {
+): LedgerChoice {
+  // 1. Compare the table with its ledger. A crash can leave a table that has only zero bytes.
   const bytes = readBytes(files.table);
-  const current =
-    saved && bytes?.some(Boolean) ? compareWithLedger(saved, bytes, encoding) : undefined;
+  const hasTable = bytes !== undefined && bytes.some(Boolean);
+  const current = saved && hasTable ? compareWithLedger(saved, bytes, encoding) : undefined;
+  const distance = current?.distance ?? 0;
   const backups = listBackups(files.table);
-  if (saved?.backupOf) return acceptRestoredLedger(files, saved, current?.distance ?? 0);
+  if (saved?.backupOf) return acceptRestoredLedger(files, saved, distance);
+  if (!hasTable) return { ledger: saved };
+
+  // 2. Look for signs that a backup has been renamed or copied.
   const missingCount = backups.filter(({ table }) => !fs.existsSync(table)).length;
-  if (!bytes?.some(Boolean)) return { ledger: saved };
   const isUntouched = saved?.tableDigest === digestOf(bytes);
   const copied = isUntouched ? [] : backups.filter((backup) => isMarkedCopy(bytes, backup));
   if (saved && !isUntouched && copied.length === 0) noteResavedTable(saved, backups);
   if (current?.distance === 0 && missingCount + copied.length === 0) return { ledger: saved };
-  // Without a ledger, there's nothing to compare an edited table with.
-  const distance = current?.distance ?? 0;
-  const closer = listCandidates(backups, bytes, encoding).filter(
-    (candidate) =>
-      (candidate.distance < distance ||
-        copied.includes(candidate.backup) ||
-        // Several missing tables have probably been deleted, not renamed.
-        (candidate.distance === distance && candidate.isMissing && missingCount === 1)) &&
-      // A run that crashed right after its backup has left nothing to undo.
-      !(current && hasSameFacts(candidate.edited, current.edited)),
-  );
-  const renamed = missingCount === 1 ? closer.find(({ isMissing }) => isMissing) : undefined;
-  const [closest] = closer;
-  // If a backup was renamed and a different one was then copied over it, the copy is exact.
-  const best = closest?.distance === 0 ? closest : (renamed ?? closest);
+
+  // 3. Find the backup that explains the table best.
+  const evidence = { bytes, saved, current, distance, copied, missingCount };
+  const candidates = listCandidates(backups, bytes, encoding);
+  const matches = candidates.filter((candidate) => isBetterMatch(candidate, evidence));
+  const best = chooseBackup(matches, missingCount);
+
+  // 4. An exact copy of a backup that has no ledger beats an inexact match.
   const lone = distance > 0 && best?.distance !== 0 && findLoneTable(backups, digestOf(bytes));
   if (lone) return { ledger: saved, restore: { kind: 'no ledger', backup: lone } };
-  if (!best) return { ledger: saved };
-  const { backup, isMissing: wasRenamed } = best;
-  const digest = best.ledger.tableDigest;
-  const isCertain = wasRenamed || copied.includes(backup);
-  if (!isCertain && (best.distance > 0 || seemsTyped(bytes, best.ledger, current)))
-    return { ledger: saved, restore: { kind: 'similar', digest } };
-  const isRival = ({ ledger }: Candidate): boolean =>
-    ledger.tableDigest === digest && !hasSameFacts(ledger, best.ledger);
-  const sharedDigest = !wasRenamed && closer.some(isRival) ? digest : undefined;
-  const ledger = adopt(best.ledger);
-  if (ledger && saved) keepUndoneScores(ledger, saved);
-  if (ledger && saved && !isCertain) noteUncertainRestore(ledger, saved, distance);
-  const isResaved = !isCertain && digest !== digestOf(bytes);
-  const restore = { backup: backup.table, isCertain, isResaved, undone: saved, sharedDigest };
-  return { ledger, restore: { kind: 'table', ...restore } };
+  return best ? restoreBackup(best, matches, evidence) : { ledger: saved };
 }
