@@ -100,51 +100,94 @@ function findSameUpload(
   return own.find((entry) => entry.refused && entry.digest && entry.downloadPath === downloadPath);
 }
 
+/** A run that is adding a download to the ledger. */
+type Merge = {
+  readonly ledger: Ledger;
+  readonly download: CurrentDownload;
+  readonly run: number;
+  /** The entries from before this run, by lab and attempt name. */
+  readonly earlierByName: ReadonlyMap<string, LedgerEntry[]>;
+};
+
+/** Creates or updates the ledger entry for one lab of an attempt. */
+function recordAttempt(attempt: Attempt, lab: Lab, merge: Merge): LedgerEntry {
+  const { ledger, download, run } = merge;
+  const { downloadPath } = download;
+  const digest = digestProgram(attempt, lab);
+  const sameName = merge.earlierByName.get(`${lab.id} ${attempt.name}`) ?? [];
+  const saved = findSameUpload(sameName, attempt, lab, downloadPath);
+
+  // This upload replaces any other that had its name in this download.
+  for (const other of sameName)
+    if (digest && other !== saved && other.downloadPath === downloadPath)
+      other.replacedIn = downloadPath;
+
+  const fields = {
+    ...toEntryFields(attempt, lab, download.labsToGrade),
+    gradeItems: [...new Set([...listGradeItems(saved), ...download.gradeItems])],
+    downloadPath,
+    lastRun: run,
+  };
+  const firstSeen = { firstRun: run, modified: attempt.modified, replacedIn: undefined };
+
+  // If a student goes back to a version that they had replaced, it counts as a new upload.
+  if (saved) return Object.assign(saved, fields, saved.replacedIn === downloadPath && firstSeen);
+
+  // An entry from `importOldTable` (`lastRun` is 0) has no real digest, so match it by name.
+  const imported = digest ? sameName.find(({ lastRun }) => lastRun === 0) : undefined;
+  if (imported) return Object.assign(imported, fields, firstSeen, { digest, resultKeys: {} });
+
+  const number = ++ledger.lastNumber;
+  const entry = { number, digest, ...fields, ...firstSeen, owners: [], resultKeys: {} };
+  ledger.entries.push(entry);
+  return entry;
+}
+
+/** Records each lab of an attempt. An attempt that has none is recorded under the first lab. */
+function addHistory(attempt: Attempt, merge: Merge): Attempt {
+  const { labsToGrade } = merge.download;
+  const submitted = labsToGrade.filter(({ id }) => attempt.parsed.labs[id]);
+  const labs = submitted.length > 0 ? submitted : labsToGrade.slice(0, 1);
+  const entries = labs.map((lab) => [lab.id, recordAttempt(attempt, lab, merge)]);
+  return { ...attempt, history: { entries: Object.fromEntries(entries), isOnlyInLedger: false } };
+}
+
+/** Lists the entries of the graded labs that this download doesn't have. */
+const listUnseenEntries = ({ ledger, download, run }: Merge): LedgerEntry[] =>
+  ledger.entries.filter(
+    ({ lab, lastRun }) => lastRun < run && download.labsToGrade.some(({ id }) => id === lab),
+  );
+
+/**
+ * An attempt that has disappeared from its download stays in the ledger, with two exceptions: one
+ * that was never graded, and a file that matched nobody on the roster and has since been renamed.
+ */
+function listWithdrawnEntries(merge: Merge): LedgerEntry[] {
+  const { ledger, download, run } = merge;
+  if (!download.isWholeClass) return [];
+
+  const identifyFile = ({ digest, modified }: LedgerEntry): string => `${digest} ${modified}`;
+  const newEntries = ledger.entries.filter(({ firstRun }) => firstRun === run);
+  const newFiles = new Set(newEntries.map(identifyFile));
+  const wasRenamed = (entry: LedgerEntry): boolean =>
+    entry.isOffRoster === true && newFiles.has(identifyFile(entry));
+
+  return listUnseenEntries(merge)
+    .filter(({ downloadPath }) => downloadPath === download.downloadPath)
+    .filter((entry) => Object.keys(entry.resultKeys).length === 0 || wasRenamed(entry));
+}
+
 /** Records a download's attempts in the ledger, and returns them along with earlier attempts. */
 export function mergeAttempts(ledger: Ledger, download: CurrentDownload): Attempt[] {
-  const { attempts, labsToGrade, downloadPath, isWholeClass } = download;
-  const run = ++ledger.runCount;
-  const byName = new Map<string, LedgerEntry[]>();
-  for (const entry of ledger.entries) addTo(byName, `${entry.lab} ${entry.attempt.name}`, entry);
-  const recordAttempt = (attempt: Attempt, lab: Lab): LedgerEntry => {
-    const digest = digestProgram(attempt, lab);
-    const sameName = byName.get(`${lab.id} ${attempt.name}`) ?? [];
-    const saved = findSameUpload(sameName, attempt, lab, downloadPath);
-    for (const other of sameName)
-      if (digest && other !== saved && other.downloadPath === downloadPath)
-        other.replacedIn = downloadPath;
-    const gradeItems = [...new Set([...listGradeItems(saved), ...download.gradeItems])];
-    const seen = { gradeItems, downloadPath, lastRun: run };
-    const fields = { ...toEntryFields(attempt, lab, labsToGrade), ...seen };
-    const firstSeen = { firstRun: run, modified: attempt.modified, replacedIn: undefined };
-    // If a student goes back to a version that they had replaced, it counts as a new upload.
-    if (saved) return Object.assign(saved, fields, saved.replacedIn === downloadPath && firstSeen);
-    // An entry from `importOldTable` (`lastRun` is 0) has no real digest, so match it by name.
-    const imported = digest ? sameName.find(({ lastRun }) => lastRun === 0) : undefined;
-    if (imported) return Object.assign(imported, fields, firstSeen, { digest, resultKeys: {} });
-    const number = ++ledger.lastNumber;
-    const entry = { number, digest, ...fields, ...firstSeen, owners: [], resultKeys: {} };
-    ledger.entries.push(entry);
-    return entry;
-  };
-  const current = attempts.map((attempt): Attempt => {
-    const labs = labsToGrade.filter(({ id }) => attempt.parsed.labs[id]);
-    const recorded = labs.length > 0 ? labs : labsToGrade.slice(0, 1);
-    const entries = recorded.map((lab) => [lab.id, recordAttempt(attempt, lab)]);
-    return { ...attempt, history: { entries: Object.fromEntries(entries), isOnlyInLedger: false } };
-  });
-  const wasNotSeen = ({ lab, lastRun }: LedgerEntry): boolean =>
-    lastRun < run && labsToGrade.some(({ id }) => id === lab);
-  const wasNeverGraded = (entry: LedgerEntry) => Object.keys(entry.resultKeys).length === 0;
-  const fileIdentity = ({ digest, modified }: LedgerEntry): string => `${digest} ${modified}`;
-  const newFiles = new Set(ledger.entries.filter((e) => e.firstRun === run).map(fileIdentity));
-  // Keep attempts that have disappeared from their download, with two exceptions: attempts that
-  // were never graded, and files that matched nobody on the roster and have since been renamed.
-  const isWithdrawn = (entry: LedgerEntry): boolean =>
-    isWholeClass &&
-    wasNotSeen(entry) &&
-    entry.downloadPath === downloadPath &&
-    (wasNeverGraded(entry) || (entry.isOffRoster === true && newFiles.has(fileIdentity(entry))));
-  ledger.entries = ledger.entries.filter((entry) => !isWithdrawn(entry));
-  return [...current, ...ledger.entries.filter(wasNotSeen).map(attemptFromEntry)];
+  const earlierByName = new Map<string, LedgerEntry[]>();
+  for (const entry of ledger.entries)
+    addTo(earlierByName, `${entry.lab} ${entry.attempt.name}`, entry);
+  const merge = { ledger, download, run: ++ledger.runCount, earlierByName };
+
+  const current = download.attempts.map((attempt) => addHistory(attempt, merge));
+
+  const withdrawn = new Set(listWithdrawnEntries(merge));
+  ledger.entries = ledger.entries.filter((entry) => !withdrawn.has(entry));
+
+  return [...current, ...listUnseenEntries(merge).map(attemptFromEntry)];
 }
