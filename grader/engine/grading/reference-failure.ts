@@ -6,17 +6,7 @@ import { NO_THROW } from '../../kit/monitor.ts';
 import { escapeControlChars } from '../base/escape-control-chars.ts';
 import { formatLabNames } from '../programs/base-names.ts';
 import { hasFailed, isPassed } from './part-state.ts';
-import type { GradedScenario, Verdict } from './score.ts';
-
-/** Says that a scenario fails differently on the reference solutions of the earlier labs. */
-export type ReferenceFailure = {
-  readonly verdict: Verdict;
-  readonly text: string;
-  /** The command that shows the failure, for a reader who has the suite and the graded folder. */
-  readonly command?: string;
-  /** Replaces `command` if the seeds are salted. */
-  readonly homeReplay?: string;
-};
+import type { GradedScenario } from './score.ts';
 
 export type Comparison = {
   readonly lab: string;

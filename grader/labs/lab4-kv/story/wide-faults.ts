@@ -79,8 +79,8 @@ export async function standStill(story: KvStory, nodes: readonly NodeId[]): Prom
 const MAX_ROUNDS = 400;
 
 /**
- * Tells the grader if the store should have taken a snapshot by now, but never has. More seeds would
- * only wait for one again. A snapshot later in the run takes this back.
+ * Tells the grader if the store should have taken a snapshot by now, but never has. More seeds
+ * would only wait for one again. A snapshot later in the run takes this back.
  */
 function noteMissingSnapshot(story: KvStory): void {
   const hasSnapshot = (): boolean =>

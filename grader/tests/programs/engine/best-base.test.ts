@@ -150,7 +150,7 @@ test("a store that fails on the reference isn't cleared by a violated rule of Ra
   expect(blame({ rows: [replayed] }).text).toMatch(/^This run breaks a rule of Lab 3, so look/);
 });
 
-test("the reference's failure reveals neither the salt, the folder nor a hidden scenario", async () => {
+test("the reference's failure reveals no salt, folder or hidden scenario", async () => {
   const labs = store('no commits', 'a typo in apply');
   const graded = await gradeWith({ ...submit(labs), ...WRITES, salt: 'pepper' });
   const hide = (shows, flag) => hideScenarios(graded, { manifest: { shows, showsFor: {} } }, flag);

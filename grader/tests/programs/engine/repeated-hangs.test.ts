@@ -1,4 +1,4 @@
-/** A hang on one base is waited for again on another, unless the same loop is known to hang there. */
+/** Another base gets the full time limit, unless the same loop is known to hang there. */
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { finishGrade, grade, openLabPool } from '../../../engine/grade.ts';
@@ -16,8 +16,8 @@ afterAll(() => pool.workers.end());
 const TWO_SCENARIOS = ['4a-first-writes', '4a-asked-follower'];
 
 /**
- * Grades a store that runs `code` when server n1 gets its first request. There, `isOnOwnRaft` is true
- * unless the store runs on the reference, and `spin(n)` loops n times.
+ * Grades a store that runs `code` when server n1 gets its first request. There, `isOnOwnRaft` is
+ * true unless the store runs on the reference, and `spin(n)` loops n times.
  */
 async function gradeStore(code: string, only = TWO_SCENARIOS) {
   const { lab3 } = readExtensibleProgram('a leader hint');

@@ -32,7 +32,7 @@ async function listShortRuns(findLoop, scenarios = ['a', 'b']) {
   return short;
 }
 
-test("a loop of the graded lab is cut short on every fallback, but not on the student's labs", async () => {
+test("a loop of the graded lab is cut short, except on the student's own labs", async () => {
   expect(await listShortRuns(() => 'shards:1')).toEqual(
     ['a', 'b'].flatMap((scenario) => NAMES.slice(1).map((name) => `${scenario} ${name}`)),
   );
