@@ -15,12 +15,12 @@ import {
 } from '../../../engine/programs/provided-files.ts';
 import { readAnswers, type ProgramFiles } from '../../../engine/answers/answers.ts';
 import { buildAnswerFiles, findAnswer, nameAnswer } from '../../../engine/answers/find-answer.ts';
+import { planAnswerFiles, planFiles } from '../../../engine/answers/plan-files.ts';
 import { NO_ANSWER } from '../show-answer.ts';
 import { formatRestoreArgs, listBackups, readBackups, readLabFiles } from './backups.ts';
 import { findCommittedText } from './committed-text.ts';
 import { CourseTexts } from './course-texts.ts';
 import { listPassingVersions, PASSED } from './passing-versions.ts';
-import { planFiles, renameHelpers } from './plan-files.ts';
 import { backUpFiles, replaceFiles } from './replace-files.ts';
 import { replaceProgram, type Replacement } from './replace-program.ts';
 import {
@@ -83,8 +83,7 @@ function planAnswer(target: GradeTarget, course: CourseTexts, current: ProgramFi
     );
   }
   const files = buildAnswerFiles(lab, answer);
-  const wanted = answer.part.independent ? renameHelpers(course, current, files) : files;
-  const plan = planFiles(course, current, wanted);
+  const plan = planAnswerFiles(course, current, files, answer.part.independent);
   const progress = planAnswerProgress(lab, plan.incoming, answer);
   const args = `${nameAnswer(lab, answer)} -- --answer`;
   return { course, current, plan, progress, source: `answer ${answer.id}`, args };

@@ -1,8 +1,6 @@
 /** Decides what a lab's files become, so that the parts that stay still build. Does no I/O. */
-import type { ProgramFiles } from '../../../engine/answers/answers.ts';
-import { hasIndependentParts } from '../../../engine/grading/remaining-rows.ts';
-import { listLabFiles } from '../../../engine/programs/dependency-labs.ts';
-import type { CourseTexts } from './course-texts.ts';
+import { hasIndependentParts } from '../grading/remaining-rows.ts';
+import type { ProgramFiles } from './answers.ts';
 import {
   addNumber,
   exportsName,
@@ -12,6 +10,7 @@ import {
   removeImportNumbers,
   removeNumber,
 } from './imports.ts';
+import type { KnownTexts } from './known-texts.ts';
 
 export type FilePlan = {
   /** All of the lab's files afterward. */
@@ -22,8 +21,12 @@ export type FilePlan = {
   readonly copies: ReadonlyMap<string, string>;
 };
 
-const listOtherPartFiles = ({ lab }: CourseTexts, incoming: ProgramFiles): string[] =>
-  listLabFiles(lab).written.filter((file) => !incoming.has(file));
+const listWrittenFiles = ({ lab }: KnownTexts): string[] => [
+  ...new Set(lab.parts.flatMap(({ files }) => files)),
+];
+
+const listOtherPartFiles = (course: KnownTexts, incoming: ProgramFiles): string[] =>
+  listWrittenFiles(course).filter((file) => !incoming.has(file));
 
 function findName(file: string, isFree: (name: string) => boolean): string {
   for (let number = 1; ; number++)
@@ -31,12 +34,12 @@ function findName(file: string, isFree: (name: string) => boolean): string {
 }
 
 /** Renames the helper files of an independent part's answer if their names are taken. */
-export function renameHelpers(
-  course: CourseTexts,
+function renameHelpers(
+  course: KnownTexts,
   current: ProgramFiles,
   answer: ProgramFiles,
 ): ProgramFiles {
-  const { written } = listLabFiles(course.lab);
+  const written = listWrittenFiles(course);
   const ofOthers = findUsedFiles(current, listOtherPartFiles(course, answer));
   const ofPart = findUsedFiles(
     current,
@@ -62,7 +65,7 @@ export function renameHelpers(
 
 /** Lists the incoming files that a file can't use in place of those that it now imports. */
 function listBrokenImports(
-  course: CourseTexts,
+  course: KnownTexts,
   current: ProgramFiles,
   incoming: ProgramFiles,
   importer: string,
@@ -87,7 +90,7 @@ function listBrokenImports(
 
 /** Adds the files that must change along with the wanted ones, and keeps shared helpers new. */
 function completeIncoming(
-  course: CourseTexts,
+  course: KnownTexts,
   current: ProgramFiles,
   wanted: ProgramFiles,
 ): ProgramFiles {
@@ -113,9 +116,9 @@ function completeIncoming(
 }
 
 /** Lists the files that came from an answer or a reset, and that nothing imports any longer. */
-function listStrays(course: CourseTexts, current: ProgramFiles, plan: FilePlan): string[] {
+function listStrays(course: KnownTexts, current: ProgramFiles, plan: FilePlan): string[] {
   const { next, incoming } = plan;
-  const { written } = listLabFiles(course.lab);
+  const written = listWrittenFiles(course);
   const usedBefore = findUsedFiles(current, written);
   const isOurs = ([file, text]: readonly [string, string]): boolean => {
     if (written.includes(file) || incoming.has(file) || !course.hasName(file)) return false;
@@ -130,7 +133,7 @@ function listStrays(course: CourseTexts, current: ProgramFiles, plan: FilePlan):
 
 /** Puts the `wanted` files in place. If another part needs a replaced file, it gets a copy. */
 export function planFiles(
-  course: CourseTexts,
+  course: KnownTexts,
   current: ProgramFiles,
   wanted: ProgramFiles,
 ): FilePlan {
@@ -155,3 +158,12 @@ export function planFiles(
   for (const file of listStrays(course, current, plan)) next.delete(file);
   return plan;
 }
+
+/** Puts an answer's files in place. This is `reset --answer`, and the editor's button. */
+export const planAnswerFiles = (
+  course: KnownTexts,
+  current: ProgramFiles,
+  answer: ProgramFiles,
+  isIndependent: boolean,
+): FilePlan =>
+  planFiles(course, current, isIndependent ? renameHelpers(course, current, answer) : answer);

@@ -1,6 +1,5 @@
 /** Follows and rewrites the relative imports among a lab's files, which need not compile. */
-import { posix } from 'node:path';
-import type { ProgramFiles } from '../../../engine/answers/answers.ts';
+import type { ProgramFiles } from './answers.ts';
 
 const NAME_LIST = /(?:\btype\s*)?\{[^{}]*\}\s*/.source;
 const KEYWORD = /\b(?:from|import)\s*['"]/.source;
@@ -9,8 +8,16 @@ const RELATIVE_PATH = /(\.\.?\/[^'"\n]*?)(?=(?:\.[jt]s)?['"])/.source;
 const IMPORT = new RegExp(`((?:${NAME_LIST})?${KEYWORD})${RELATIVE_PATH}`, 'g');
 
 const toStem = (file: string): string => file.replace(/\.[jt]s$/, '');
-const resolveStem = (importer: string, specifier: string): string =>
-  posix.join(posix.dirname(importer), specifier);
+
+/** The editor runs this too, so it can't use `node:path`. */
+function resolveStem(importer: string, specifier: string): string {
+  const names = importer.split('/').slice(0, -1);
+  for (const name of specifier.split('/')) {
+    if (name === '..' && (names.at(-1) ?? '..') !== '..') names.pop();
+    else if (name !== '.' && name !== '') names.push(name);
+  }
+  return names.join('/');
+}
 
 /** `names` are the values that are imported by name. */
 export type Import = { readonly file: string; readonly names: readonly string[] };
@@ -58,6 +65,6 @@ export const removeImportNumbers = (text: string): string =>
 export const redirectImports = (text: string, importer: string, from: string, to: string): string =>
   text.replaceAll(IMPORT, (whole, clause: string, specifier: string) =>
     resolveStem(importer, specifier) === toStem(from)
-      ? clause + specifier.replace(/[^/]*$/, () => posix.basename(toStem(to)))
+      ? clause + specifier.replace(/[^/]*$/, () => toStem(to).replace(/.*\//, ''))
       : whole,
   );
