@@ -23,6 +23,8 @@ export class QuestionPanel {
   readonly #answer = html('div', { class: 'answer', 'aria-live': 'polite' });
   readonly #skip: HTMLButtonElement;
   #chosen: string | undefined;
+  /** Whether the reader has answered, and is waiting for the conclusion. */
+  #isAwaited = false;
   isAnswered = false;
 
   constructor(question: Question, onAnswer: () => void) {
@@ -37,6 +39,7 @@ export class QuestionPanel {
   #choose(choice: string | undefined): void {
     if (this.isAnswered) return;
     this.#chosen = choice;
+    this.#isAwaited = true;
     this.skip();
     this.#onAnswer();
   }
@@ -66,5 +69,9 @@ export class QuestionPanel {
       ...(isChanged || violation ? [html('p', { class: 'verdict' }, ...verdict)] : []),
     );
     this.element.classList.toggle('changed', isChanged);
+    // The figure has grown above the question, which may have pushed the answer out of the window.
+    if (this.#isAwaited)
+      requestAnimationFrame(() => this.#answer.scrollIntoView({ block: 'nearest' }));
+    this.#isAwaited = false;
   }
 }
