@@ -51,6 +51,11 @@ function chooseCallToAction({ labs, current }: Progress, pages: readonly SitePag
     : { href: findStartUrl(pages), text: 'Start here', remark: html`You’ll need a terminal.` };
 }
 
+const PREREQUISITE = html`<p class="prerequisite">
+  You need some TypeScript: if you know Python, Go or Java,
+  <a href="typescript.html">one page</a> will get you started.
+</p>`;
+
 const MORE: readonly (readonly [file: string, text: string])[] = [
   ['workspace.html', 'Install it'],
   ['class.html', 'Teach it'],
@@ -82,6 +87,7 @@ export async function renderFrontPage(
         <div class="pitch">
           <h1 id="partial-failure">Partial Failure</h1>
           <p>${DESCRIPTION}</p>
+          ${pages.some(({ file }) => file === 'typescript.html') ? PREREQUISITE : undefined}
         </div>
         ${levels[0]?.system === 'exampleBank' ? renderGame(levels[0]) : undefined}
         <p class="invitation"><a class="go" href="${href}">${text}</a> <small>${remark}</small></p>

@@ -17,7 +17,7 @@ const NAMES: Readonly<Record<string, string>> = {
   'docs/*.md': `
     answers architecture authoring bring-your-own browser-grading commands design editor failures
     formats grading histories language limits measurements own-protocol own-tests public story-api
-    story workspace`,
+    story typescript workspace`,
   'docs/instructors/*.md': `
     class customizing exam-answers platforms submissions suites teaching term`,
   'docs/pictures/*.png': 'break-it preview run-dark run-light',

@@ -43,6 +43,7 @@ export const renderEditorHelp = ({ id }: Lab, pages: readonly SitePage[]): Html 
     </p>
     <p>
       Read more in <a href="${id}.html" target="_blank">the whole assignment</a> and in
-      <a href="editor.html" target="_blank">the editor manual</a>.
+      <a href="editor.html" target="_blank">the editor manual</a>. If the language is new to you,
+      see <a href="typescript.html" target="_blank">TypeScript for this course</a>.
     </p>
   </div>`;
