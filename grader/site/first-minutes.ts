@@ -39,8 +39,7 @@ function renderInstructions(
     ...listPreparations(words, targets),
     ...(example ? [html`Do <a href="${example.file}">the worked example</a>.`] : []),
     html`Open <a href="${findStepUrl(targets.pages, lab?.id, step)}">step ${step} in the editor</a>,
-      and press <em>Grade</em>. The report says <em>not started</em> and lists the function to
-      write.`,
+      and press <em>Grade</em>. The report says what to write or fix.`,
     html`The instructions, the relevant notes and the hints are next to the code. Edit and grade
     until the step passes. The editor saves each passing version.`,
   ];

@@ -54,8 +54,8 @@ export const renderExample = (pages: readonly SitePage[]): PageBody => ({
             <pre id="faulty" hidden></pre>
             <div id="onward" hidden>
               <p>
-                Next, write your own client for points. Careful: two clients on one machine would
-                both choose the ID <code>c1/1</code>.
+                Next, build on this client for points. It has a second bug: two clients on one
+                machine would both choose the ID <code>c1/1</code>.
               </p>
               <a class="go" href="${findStepUrl(pages, 'lab1', 'A1')}">Continue to step A1</a>
             </div>

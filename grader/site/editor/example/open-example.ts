@@ -7,10 +7,10 @@ import { guardButton } from '../page/guard-button.ts';
 import { SafeStorage } from '../work/safe-storage.ts';
 import { drawRun } from './draw-run.ts';
 import type { ExampleCall, ExampleRun } from './example-run.ts';
-import { createStartClient } from './start-client.ts';
+import { START_CLIENT } from './start-client.ts';
 
 const KEY = 'view:example text';
-/** The storage key for passing the fixed client to the editor. See `Work.importStarterCode`. */
+/** The storage key for passing A1's starter code to the editor. See `Work.importStarterCode`. */
 const START = 'start:labs/lab1-rpc/client.ts';
 const MAX_RUN_MS = 10_000;
 
@@ -92,7 +92,7 @@ export function openExample(workerText: string): void {
     const result = await runInWorker(script, doc.toString());
     if (doc !== view.state.doc) return;
     showRun(result);
-    if (result.problem === undefined) storage.set(START, createStartClient(doc.toString()));
+    if (result.problem === undefined) storage.set(START, START_CLIENT);
   };
   onClick('run', async () => {
     await run();
