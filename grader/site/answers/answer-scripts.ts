@@ -1,22 +1,25 @@
 /**
- * Builds the files in `assets/answers/`: one for each answer, and one for each version of a file.
- * They are scripts, because a page opened from `file:` can't fetch anything else.
+ * Builds the files in `assets/answers/`: one for each answer, one for each version of a file, and
+ * the editor's copy of the programs. They are scripts, because a page opened from `file:` can't
+ * fetch anything else.
  */
 import {
   describeHiddenImports,
   listDiffBlocks,
   listShownHunks,
 } from '../../engine/answers/answer-page.ts';
-import { buildPrograms, type Answer } from '../../engine/answers/answers.ts';
+import { buildPrograms, type Answer, type ProgramFiles } from '../../engine/answers/answers.ts';
 import { buildAnswerFiles, nameAnswer } from '../../engine/answers/find-answer.ts';
 import type { Lab } from '../../kit/manifest.ts';
 import type { SitePage } from '../course.ts';
 import { copyToken } from '../edit-tokens.ts';
+import type { AnswerPrograms, PackedProgram } from '../editor/editor-data.ts';
 import { highlightLines } from '../highlight-code.ts';
 import { html, type Html } from '../html.ts';
 import type { SiteLinks } from '../links.ts';
 import { parsePage } from '../markdown.ts';
 import { renderMarkdown, type PageLinks } from '../render-markdown.ts';
+import { findLabPage } from '../step-url.ts';
 import { describeTopic, renderAnswerFold } from './answer-offer.ts';
 import { renderHunk, renderWholeFile } from './render-listing.ts';
 
@@ -52,6 +55,36 @@ function renderPieces(
   });
 }
 
+/** Offers to continue from an answer. The editor replaces the `data-continue` part with a button. */
+function renderContinuation(lab: Lab, answer: Answer, editor: SitePage | undefined): Html {
+  const { independent } = answer.part;
+  const loss = independent
+    ? `your files for part ${answer.id}`
+    : 'your files for this lab, including any work on later steps,';
+  const href = `${editor?.file}#answer-${answer.steps[0]}`;
+  const link = html`<a href="${href}">Continue from this answer in the editor</a>, or in a terminal`;
+  return html`<section class="continue">
+    <h3>Still stuck?</h3>
+    <p>You can replace ${loss} with this answer’s code. Your own work is backed up first.</p>
+    <p data-continue="${answer.id}">
+      ${editor ? link : 'To do that'}, run
+      <code>npm run reset ${nameAnswer(lab, answer)} -- --answer</code>.
+    </p>
+  </section>`;
+}
+
+function packPrograms(
+  lab: Lab,
+  answers: readonly Answer[],
+  programs: readonly ProgramFiles[],
+): AnswerPrograms {
+  const texts = [...new Set(programs.flatMap((program) => [...program.values()]))];
+  const pack = (program: ProgramFiles): PackedProgram =>
+    Object.fromEntries([...program].map(([file, text]) => [file, texts.indexOf(text)]));
+  const files = answers.map((answer) => [answer.id, pack(buildAnswerFiles(lab, answer))] as const);
+  return { texts, programs: programs.map(pack), answers: Object.fromEntries(files) };
+}
+
 /** Offers the files that differ from the skeleton. */
 function renderFileFolds(lab: Lab, answer: Answer, after: Versions): Html {
   const { independent } = answer.part;
@@ -78,11 +111,13 @@ export function createAnswerScripts(
 ): Map<string, string> {
   const scripts = new Map<string, string>();
   if (!lab || answers.length === 0) return scripts;
-  const addScript = (name: string, { text }: Html): void => {
-    const script = `document.currentScript.exported = ${JSON.stringify(text)};`;
+  const addScript = (name: string, exported: string | AnswerPrograms): void => {
+    const script = `document.currentScript.exported = ${JSON.stringify(exported)};`;
     scripts.set(`${ANSWER_ASSETS}/${name}.js`, script);
   };
+  const editor = findLabPage(links.pages, lab.id, 'editor');
   const programs = buildPrograms(lab, [...answers]);
+  if (editor) addScript(`${lab.id}-programs`, packPrograms(lab, answers, programs));
   let before: Versions = new Map(
     [...(programs[0] ?? [])].map(([file, text]) => [file, { lines: highlightLines(text) }]),
   );
@@ -93,10 +128,11 @@ export function createAnswerScripts(
       if (text === programs[index]?.get(file)) continue;
       const version = { lines: highlightLines(text), script: `${name}-${file}` };
       after.set(file, version);
-      addScript(version.script, renderWholeFile(file, version.lines));
+      addScript(version.script, renderWholeFile(file, version.lines).text);
     }
     const pieces = renderPieces(answer, before, after, links.of(answer));
-    addScript(name, html`${pieces} ${renderFileFolds(lab, answer, after)}`);
+    const continuation = renderContinuation(lab, answer, editor);
+    addScript(name, html`${pieces} ${continuation} ${renderFileFolds(lab, answer, after)}`.text);
     before = after;
   }
   return scripts;

@@ -11,9 +11,9 @@ function addCopyButton(listing: Element): void {
   if (lines.length > 0) listing.firstElementChild?.append(createCopyButton(lines.join('')));
 }
 
-type OnLink = (link: HTMLAnchorElement) => void;
+type OnLoad = (body: Element) => void;
 
-async function fillFold(fold: HTMLDetailsElement, onLink?: OnLink): Promise<void> {
+async function fillFold(fold: HTMLDetailsElement, onLoad?: OnLoad): Promise<void> {
   const body = fold.lastElementChild;
   if (!body || fold.classList.contains('requested')) return;
   fold.classList.add('requested');
@@ -21,22 +21,22 @@ async function fillFold(fold: HTMLDetailsElement, onLink?: OnLink): Promise<void
   try {
     body.innerHTML = await loadScript<string>(`answers/${fold.dataset['answer']}`);
     if (isSecureContext) body.querySelectorAll('.listing').forEach(addCopyButton);
-    for (const link of body.querySelectorAll('a')) onLink?.(link);
+    onLoad?.(body);
   } catch {
     fold.classList.remove('requested');
     body.innerHTML = FAILED;
     body.querySelector('button')?.addEventListener('click', () => {
       fold.querySelector('summary')?.focus();
-      void fillFold(fold, onLink);
+      void fillFold(fold, onLoad);
     });
   }
 }
 
-/** Also handles folds that are added to the page later. `onLink` gets each link in an answer. */
-export function watchAnswerFolds(onLink?: OnLink): void {
+/** Also handles folds that are added to the page later. `onLoad` gets each fold's contents. */
+export function watchAnswerFolds(onLoad?: OnLoad): void {
   const fillOpenFolds = (): void => {
     const folds = document.querySelectorAll<HTMLDetailsElement>('[data-answer][open]');
-    for (const fold of folds) void fillFold(fold, onLink);
+    for (const fold of folds) void fillFold(fold, onLoad);
   };
   // The event doesn't bubble, so it has to be captured.
   document.addEventListener('toggle', fillOpenFolds, { capture: true });

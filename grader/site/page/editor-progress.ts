@@ -50,8 +50,10 @@ function markSteps({ card, status }: Card): void {
   for (const { id, state } of status.steps) {
     const link = findLink(card, id);
     if (!link || state === 'incomplete') continue;
-    link.className = STEP_STYLES[state].look;
-    link.lastElementChild?.replaceChildren(STEP_STYLES[state].words);
+    // As in the editor, a step stays green until a recheck fails.
+    const { look, words } = STEP_STYLES[state === 'outdated' ? 'complete' : state];
+    link.className = look;
+    link.lastElementChild?.replaceChildren(words);
   }
 }
 

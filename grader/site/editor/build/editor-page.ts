@@ -74,11 +74,17 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
       ${BOARD_LABS.includes(lab.id) ? BOARD_TAB : undefined}
       <select id="scenario" aria-label="Scenario"></select>
     </div>
+    <nav id="step-bar" aria-label="Previous and next step">
+      <button type="button" id="previous-step">←</button>
+      <button
+        type="button"
+        id="current-step"
+        title="Show this step’s text"
+        aria-live="polite"
+      ></button>
+      <button type="button" id="next-step">→</button>
+    </nav>
     ${renderSteps(lab)}
-    <p id="old" hidden>
-      Not graded since your last edit: <span id="old-steps"></span>.
-      <button type="button" class="inline" id="grade-old">Grade the whole lab</button>
-    </p>
     <div class="text" id="step" tabindex="0">
       <div id="finish"></div>
       <div id="task"></div>

@@ -38,6 +38,16 @@ const COLOURS = HighlightStyle.define([
 ]);
 
 /**
+ * The legacy mode loses its place at an object's generic method, such as Lab 1's `call`, and colors
+ * the rest of the file as a string. So it doesn't get to see such type parameters.
+ */
+const LANGUAGE = StreamLanguage.define({
+  ...typescript,
+  token: (stream, state) =>
+    stream.match(/^<\w+ extends \w+>(?=\()/) ? 'type' : typescript.token(stream, state),
+});
+
+/**
  * After Esc, Tab moves the focus out of the editor, unless a different key comes first. CodeMirror
  * does this only for two seconds, and not if Esc also closed a menu or cleared a selection.
  */
@@ -67,7 +77,7 @@ export const createCodeSetup = (isTabIndenting: () => boolean): Extension => [
   closeBrackets(),
   search({ top: true }),
   // Use the legacy mode: the full parser is 30 KB larger, and the type checker finds errors anyway.
-  StreamLanguage.define(typescript),
+  LANGUAGE,
   syntaxHighlighting(COLOURS),
   EditorView.lineWrapping,
   EditorView.contentAttributes.of({ 'aria-describedby': 'tab-help' }),

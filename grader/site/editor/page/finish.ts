@@ -1,4 +1,4 @@
-/** Renders the summary shown when the current code passes all of a lab's required parts. */
+/** The summary shown when the current code passes all of a part, or all of a lab's required parts. */
 import {
   compareWithKnown,
   hasKnownProtocols,
@@ -7,8 +7,9 @@ import {
 } from '../../../kit/costs.ts';
 import type { GradeHistory, ScenarioPass } from '../grading/page-grade.ts';
 import { nameLab, type EditorContext } from '../text/commands.ts';
+import { isLabFinished, isPartFinished } from '../work/passes.ts';
 import type { Guide } from './guide.ts';
-import { button, html } from './elements.ts';
+import { button, find, html } from './elements.ts';
 
 const COUNTS = [
   ['runs', 'run', 'runs'],
@@ -62,21 +63,23 @@ function createCosts(passes: Passes): HTMLElement[] {
   return [html('table', {}, createRow('th', 'Cost (worst seed)', 'yours', 'reference'), ...rows)];
 }
 
-export function createFinish(
+type Part = EditorContext['lab']['parts'][number];
+
+const createLink = (href: string, text: string): HTMLElement =>
+  html('a', { href, target: '_blank' }, text);
+
+function listWaysAfterLab(
   { lab, labs, pages }: EditorContext,
   history: GradeHistory,
-  stamp: string,
   guide: Guide,
-): HTMLElement {
-  const passes = Object.entries(history.passes ?? {}).filter(([, pass]) => pass.stamp === stamp);
+) {
   const debrief = pages[`solutions/${lab.folder}/DEBRIEF.md`]?.file;
   const challenge = lab.parts
     .flatMap((part) => (part.challenge ? part.steps : []))
     .find(({ id }) => history.steps[id] !== 'complete');
   const next = labs[labs.findIndex(({ id }) => id === lab.id) + 1];
-  const ways = [
-    debrief &&
-      html('a', { href: debrief, target: '_blank' }, 'Read the debrief: how we solved it, and why'),
+  return [
+    debrief && createLink(debrief, 'Read the debrief: how we solved it, and why'),
     challenge &&
       button(`Try the challenge, step ${challenge.id}`, () => guide.showStep(challenge.id), {
         class: 'inline',
@@ -89,10 +92,54 @@ export function createFinish(
         )
       : html('a', { href: 'papers.html' }, 'What to read next'),
   ];
+}
+
+function listWaysAfterPart(
+  { lab, pages }: EditorContext,
+  part: Part,
+  history: GradeHistory,
+  guide: Guide,
+) {
+  const isOpen = ({ id }: { id: string }): boolean => history.steps[id] !== 'complete';
+  const unfinished = lab.parts.filter(({ steps }) => steps.some(isOpen));
+  const required = unfinished.filter(({ challenge }) => !challenge);
+  const next = required.find(({ id }) => id > part.id) ?? required[0] ?? unfinished[0];
+  const step = next?.steps.find(isOpen);
+  const questions = part.questions.length > 0 ? pages['notes/questions.md'] : undefined;
+  return [
+    next &&
+      step &&
+      button(`Continue to part ${next.id}: ${next.title}`, () => guide.showStep(step.id), {
+        class: 'inline bold',
+      }),
+    questions &&
+      createLink(
+        `${questions.file}#lab-${lab.id.slice(3)}`,
+        `Check your understanding with the questions on part ${part.id}`,
+      ),
+    part.level && createLink(`break-it.html#level=${part.level}`, 'Try its main idea in the game'),
+  ];
+}
+
+/** @param part the finished part, or undefined if the whole lab is finished */
+function createCard(
+  place: EditorContext,
+  part: Part | undefined,
+  history: GradeHistory,
+  stamp: string,
+  guide: Guide,
+): HTMLElement {
+  const { lab } = place;
+  const passes = Object.entries(history.passes ?? {}).filter(
+    ([id, pass]) => pass.stamp === stamp && (!part || part.scenarios.includes(id)),
+  );
+  const ways = part
+    ? listWaysAfterPart(place, part, history, guide)
+    : listWaysAfterLab(place, history, guide);
   return html(
     'section',
     { class: 'finish' },
-    html('h2', {}, `✓ ${nameLab(lab.id)} is complete`),
+    html('h2', {}, `✓ ${part ? `Part ${part.id}` : nameLab(lab.id)} is complete`),
     html('p', {}, `Your code passed ${passes.length} scenarios, with no rule violations in:`),
     createCounts(passes.map(([, pass]) => pass)),
     html('ul', {}, ...ways.flatMap((way) => (way ? html('li', {}, way) : []))),
@@ -100,4 +147,41 @@ export function createFinish(
     ...createComparison(lab, passes),
     html('p', { class: 'dim' }, 'To back up or submit this code, use “Download zip”.'),
   );
+}
+
+/**
+ * Shows the card above the step's text. A part's card appears on its last step, and on the step
+ * that was open when the part was completed.
+ */
+export class FinishCard {
+  /** Identifies the card that is shown, if there is one. */
+  key: string | undefined;
+  readonly #place: EditorContext;
+  readonly #guide: Guide;
+  #completed: { readonly part: string; readonly step: string } | undefined;
+
+  constructor(place: EditorContext, guide: Guide) {
+    this.#place = place;
+    this.#guide = guide;
+  }
+
+  noteCompleted(part: string | undefined): void {
+    if (part !== undefined) this.#completed = { part, step: this.#guide.step };
+  }
+
+  /** @param stamp the hash of the current code */
+  update(history: GradeHistory, stamp: string): void {
+    const { lab } = this.#place;
+    const { step } = this.#guide;
+    if (this.#completed?.step !== step) this.#completed = undefined;
+    const isLab = isLabFinished(lab, history, stamp);
+    const part = lab.parts
+      .filter(({ id, steps }) => id === this.#completed?.part || steps.at(-1)?.id === step)
+      .findLast((one) => !isLab && isPartFinished(one, history, stamp));
+    const key = isLab || part ? `${part?.id ?? lab.id} ${stamp}` : undefined;
+    if (key === this.key) return;
+    this.key = key;
+    const cards = key ? [createCard(this.#place, part, history, stamp, this.#guide)] : [];
+    find('finish').replaceChildren(...cards);
+  }
 }

@@ -8,8 +8,10 @@ import {
   type EditorContext,
 } from '../text/commands.ts';
 import { STEP_STYLES } from '../text/step-styles.ts';
-import { listEditedSteps, listOldSteps } from '../work/passes.ts';
+import { listEditedSteps } from '../work/passes.ts';
 import { button, createPiece, find, html, type Act } from './elements.ts';
+import { guardButton } from './guard-button.ts';
+import { StepBar } from './step-bar.ts';
 import { takeStepSections } from './step-sections.ts';
 import { setStepUrl } from './step-url.ts';
 import { listOldFailures } from '../work/history.ts';
@@ -45,12 +47,15 @@ function createAnswerOffer(step: string): Node[] {
 export class Guide {
   step = '';
   onStep = (): void => {};
+  /** Called when the student wants to continue from the answer to a step or a part. */
+  onAnswer = (_id: string): void => {};
   onTab = (_tab: Tab): void => {};
   readonly #place: EditorContext;
   /** Each step's hints, detached from the DOM until the student asks for them. */
   readonly #hints = new Map<string, HTMLDetailsElement>();
   /** The text of each step's card, detached from the DOM while a different step is shown. */
   readonly #sections = new Map<string, readonly Element[]>();
+  readonly #bar: StepBar;
   readonly #hint = button('Hint', () => this.showHint(), { id: 'hint' });
   /** Hints for the latest failure, which are shown before the step's general hints. */
   #failure: { readonly step: string; readonly hints: readonly HTMLElement[] } | undefined;
@@ -58,6 +63,7 @@ export class Guide {
 
   constructor(place: EditorContext, act: Act) {
     this.#place = place;
+    this.#bar = new StepBar(place.lab, (step) => this.showStep(step));
     for (const code of find('guide').querySelectorAll(':not(pre) > code'))
       if (/^npm\s+run\s/.test(code.textContent)) replaceCommand(code, place, act);
     for (const link of find('guide').querySelectorAll('a')) this.#rewriteLink(link, act);
@@ -70,7 +76,7 @@ export class Guide {
       const ids = steps.map((step) => step.id);
       for (const [step, blocks] of takeStepSections(part, ids)) this.#sections.set(step, blocks);
     }
-    watchAnswerFolds((link) => this.#rewriteLink(link, act));
+    watchAnswerFolds((body) => this.#adaptAnswer(body, act));
     for (const tab of TABS) find(`show-${tab}`).addEventListener('click', () => this.showTab(tab));
     find('steps').addEventListener('change', ({ target }) =>
       this.showStep((target as HTMLInputElement).value),
@@ -91,6 +97,7 @@ export class Guide {
     for (const note of find('step').querySelectorAll<HTMLElement>('[data-steps]'))
       note.hidden = !note.dataset['steps']?.split(' ').includes(step);
     setStepUrl(step);
+    this.#bar.show(step);
     const cells = [...find('step').querySelectorAll('[data-part] td:first-child')];
     const row = cells.find((cell) => cell.textContent === step)?.closest('tr');
     const [, task, done] = [
@@ -116,6 +123,25 @@ export class Guide {
     );
     find('step').scrollTop = 0;
     this.onStep();
+  }
+
+  /** Opens the current step's answer at its button, for a student who has read it elsewhere. */
+  openAnswer(): void {
+    const fold = find('task').querySelector<HTMLDetailsElement>('[data-answer]');
+    fold?.classList.add('linked');
+    fold?.setAttribute('open', '');
+  }
+
+  #adaptAnswer(body: Element, act: Act): void {
+    const offer = body.querySelector<HTMLElement>('[data-continue]');
+    const take = button(
+      'Continue from this answer',
+      () => this.onAnswer(offer?.dataset['continue'] ?? ''),
+      { class: 'primary' },
+    );
+    offer?.replaceChildren(guardButton(take));
+    for (const link of body.querySelectorAll('a')) this.#rewriteLink(link, act);
+    if (body.parentElement?.classList.contains('linked')) take.focus();
   }
 
   /** Sets the hints for the latest failure, replacing any earlier ones. */
@@ -176,29 +202,25 @@ export class Guide {
     section?.scrollIntoView({ block: 'center' });
   }
 
-  /** Updates each step's and scenario's status indicator from the grading history. */
+  /**
+   * Updates each step's and scenario's status indicator from the grading history. A pass stays green
+   * after an edit, because the next step that passes has it rechecked.
+   */
   showHistory(history: GradeHistory, stamp: string): void {
-    const { steps, verdicts, passes } = history;
+    const { steps, verdicts } = history;
     const edited = listEditedSteps(history, stamp);
-    const old = [...listOldSteps(history, stamp), ...edited];
     const isFailureOld = listOldFailures(history, stamp).includes(this.step);
     for (const input of find('steps').querySelectorAll('input')) {
-      const oldState = edited.includes(input.value) ? 'edited' : 'outdated';
-      const state = old.includes(input.value) ? oldState : (steps[input.value] ?? 'incomplete');
+      const state = edited.includes(input.value) ? 'edited' : (steps[input.value] ?? 'incomplete');
       const { look, words } = STEP_STYLES[state] ?? STEP_STYLES.incomplete;
       input.className = look;
       input.ariaLabel = `Step ${input.value}${words}`;
     }
-    find('old').hidden = old.length === 0;
-    find('old-steps').textContent =
-      old.length > 4 ? `${old.length} steps` : old.toSorted().join(', ');
     for (const code of find('step').querySelectorAll('code')) {
       if (!hasScenario(this.#place.lab, code.textContent)) continue;
       const verdict = verdicts[code.textContent] ?? 'not-started';
       const isUnknown = verdict === 'not-started' || isFailureOld;
       code.className = verdict === 'pass' ? 'passed' : isUnknown ? '' : 'failed';
-      if (verdict === 'pass' && passes?.[code.textContent]?.stamp !== stamp)
-        code.classList.add('old');
     }
   }
 

@@ -4,6 +4,7 @@ import { formatCount } from '../../../formats/text/format-count.ts';
 import { HINT_TEXTS } from '../../../formats/text/hint-texts.ts';
 import { VERDICT_EXPLANATIONS } from '../../../formats/text/verdict-explanations.ts';
 import type { PageEvent, PageResult } from '../grading/page-grade.ts';
+import { nameLab } from '../text/commands.ts';
 import { splitReport, type ReportPiece, type ReportContext } from '../text/report-pieces.ts';
 import { createWordLinker, type WordLinker } from './glossary-words.ts';
 import type { Guide } from './guide.ts';
@@ -28,15 +29,33 @@ function createLine(pieces: readonly ReportPiece[], act: Act, linkWords: WordLin
   return line;
 }
 
+/**
+ * Renders a report. If it explains a failure, its first paragraph has the rule and the question,
+ * and becomes the `lead`, which the pane always makes room for.
+ */
+function createLines(lines: readonly ReportPiece[][], act: Act, scenario?: string): HTMLElement[] {
+  const linkWords = createWordLinker();
+  const rows = lines.map((pieces) => createLine(pieces, act, linkWords));
+  if (scenario === undefined) return [html('div', { class: 'lines' }, ...rows)];
+  const blank = lines.findIndex((pieces) => pieces.length === 0);
+  const lead = rows.splice(0, blank < 0 ? rows.length : blank);
+  return [
+    html('div', { class: 'lines lead', 'data-scenario': scenario }, ...lead),
+    html('div', { class: 'lines' }, ...rows),
+  ];
+}
+
+/** Whether the report currently explains this scenario's failure. */
+export const isExplained = (scenario: string): boolean =>
+  [...find('report').querySelectorAll<HTMLElement>('.lead')].some(
+    ({ dataset }) => dataset['scenario'] === scenario,
+  );
+
 /** Folds what a report leaves out. It's rendered when it is first opened. */
 function createFold({ foldedLines }: PageResult, place: ReportContext, act: Act): HTMLElement[] {
   if (!foldedLines) return [];
   const fold = html('details', { class: 'rest' }, html('summary', {}, 'Scenarios and details'));
-  const fill = (): void => {
-    const linkWords = createWordLinker();
-    const lines = splitReport(foldedLines, place).map((one) => createLine(one, act, linkWords));
-    fold.append(html('div', { class: 'lines' }, ...lines));
-  };
+  const fill = (): void => fold.append(...createLines(splitReport(foldedLines, place), act));
   fold.addEventListener('toggle', fill, { once: true });
   return [fold];
 }
@@ -88,7 +107,7 @@ function createTypeError(error: SourceError, act: Act): HTMLElement {
   );
 }
 
-/** Adds the graded program's type errors to the top of the report, and as the first hint. */
+/** Adds the graded program's type errors below the report's lead, and as the first hint. */
 export function showTypeErrors(
   errors: readonly SourceError[],
   { guide, act }: Parameters<typeof showReport>[1],
@@ -98,11 +117,11 @@ export function showTypeErrors(
     errors.slice(0, MAX_SHOWN_ERRORS).map((error) => createTypeError(error, act));
   const section = html(
     'div',
-    { role: 'status' },
+    { class: 'type-errors lead', role: 'status' },
     html('b', { class: 'red' }, `${title}:`),
     ...list(),
   );
-  find('report').querySelector('.offers')?.after(section);
+  find('report').querySelector(':scope > .lead')?.after(section);
   guide.addFirstHint(html('details', {}, html('summary', {}, title), ...list()));
 }
 
@@ -122,7 +141,7 @@ function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLE
   };
   return [
     ...(result.runs[scenario]
-      ? [button('Show the run', () => act({ kind: 'run', scenario }), { class: 'primary' })]
+      ? [button('Show the run', () => act({ kind: 'run', scenario }))]
       : []),
     ...(guide.hasRule(rule) ? [button(`Explain ${rule}`, () => act({ kind: 'rule', rule }))] : []),
     ...(meaning === undefined ? [] : [button(`What “${word}” means`, explain)]),
@@ -130,22 +149,57 @@ function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLE
   ];
 }
 
-/** Creates a button for what comes next, if the current step is complete and nothing failed. */
+/** Returns the step to continue to, if the current step is complete and nothing failed. */
+function findNextStep({ steps, next, failed }: PageResult, guide: Guide): PageResult['next'] {
+  const isDone = steps.some(({ step, done }) => step === guide.step && done);
+  return isDone && failed.length === 0 ? next : undefined;
+}
+
+/** Creates a button for what comes next. */
 function createNextButton(result: PageResult, guide: Guide, act: Act): HTMLElement[] {
-  const { steps, next, partToCheck: part, failed } = result;
+  const { partToCheck: part } = result;
   if (part !== undefined) {
     const grade = (): void => act({ kind: 'grade', selection: { part } });
     return [button(`Check all of part ${part}`, grade, { class: 'primary' })];
   }
-  const isDone = steps.some(({ step, done }) => step === guide.step && done);
-  if (!isDone || !next || failed.length > 0) return [];
+  const next = findNextStep(result, guide);
+  if (!next) return [];
   const text = `Continue to step ${next.id}: ${next.title}`;
   return [button(text, () => guide.showStep(next.id), { class: 'primary' })];
 }
 
+/** Whether a line of the report offers to grade what `createNextButton` already leads to. */
+function repeatsNextButton(
+  line: readonly ReportPiece[],
+  result: PageResult,
+  guide: Guide,
+): boolean {
+  const next = result.partToCheck ?? findNextStep(result, guide)?.id;
+  return line.some(({ action }) => {
+    if (action?.kind !== 'grade' || action.selection.isOnReference) return false;
+    return next !== undefined && (action.selection.step ?? action.selection.part) === next;
+  });
+}
+
+/** If a part passes only on the reference, offers its failure on the student's own earlier labs. */
+function createOwnFailureOffers({ grade }: PageResult, place: ReportContext, act: Act) {
+  const { ownFailure, culprit, replacedLabs = [] } = grade.fallbacks?.[0] ?? {};
+  if (!ownFailure) return [];
+  const labs = culprit === undefined ? replacedLabs : [culprit];
+  const show = (): void => act({ kind: 'run', scenario: ownFailure.id });
+  return [
+    button(`Show the failure on your ${labs.map(nameLab).join(' and ')}`, show),
+    ...labs
+      .filter((lab) => place.labs.some(({ id }) => id === lab))
+      .map((lab) =>
+        html('a', { href: `${lab}-editor.html`, target: '_blank' }, `Open ${nameLab(lab)}`),
+      ),
+  ];
+}
+
 function createRunButton({ grade, failed }: PageResult, act: Act): HTMLElement[] {
   const scenario = grade.rows.find(({ verdict }) => verdict === 'pass')?.id;
-  if (scenario === undefined || failed.length > 0) return [];
+  if (scenario === undefined || failed.length > 0 || grade.fallbacks) return [];
   return [button('Show a run', () => act({ kind: 'run', scenario }))];
 }
 
@@ -190,16 +244,36 @@ export function createLookReport(
   result: PageResult,
   { guide, place, act }: Parameters<typeof showReport>[1],
 ): HTMLElement[] {
-  const linkWords = createWordLinker();
-  const lines = splitReport(result.lines, place).map((one) => createLine(one, act, linkWords));
   const buttons = createFailureButtons(result, guide, act);
   const [first] = result.failed;
   if (first) guide.setFailureHints(first.step, createFailureHints(result, place, act));
   return [
     ...(buttons.length > 0 ? [html('div', { class: 'offers' }, ...buttons)] : []),
-    html('div', { class: 'lines' }, ...lines),
+    ...createLines(splitReport(result.lines, place), act, first?.scenario),
     ...createFold(result, place, act),
   ];
+}
+
+/** Explains a failure on the student's own earlier labs, in a box above the report. */
+export function showOwnFailure(
+  { lines, failed }: PageResult,
+  { place, act }: Parameters<typeof showReport>[1],
+): void {
+  const report = find('report');
+  const box = html(
+    'section',
+    { class: 'own-failure' },
+    html(
+      'p',
+      { role: 'status' },
+      html('b', {}, 'On your own earlier labs.'),
+      ' Your score is not affected.',
+    ),
+    ...createLines(splitReport(lines, place), act, failed[0]?.scenario),
+  );
+  report.querySelector('.own-failure')?.remove();
+  report.prepend(box);
+  report.scrollTop = 0;
 }
 
 /**
@@ -224,22 +298,23 @@ export function showReport(
       text: span.text.replace(`${place.lab.title}:`, scope ? `${scope}:` : '$&'),
     })),
   );
-  const linkWords = createWordLinker();
-  const lines = splitReport([...result.lines.slice(0, -1), ...score], place).map((pieces) =>
-    createLine(pieces, act, linkWords),
+  const lines = splitReport([...result.lines.slice(0, -1), ...score], place).filter(
+    (line) => !repeatsNextButton(line, result, guide),
   );
   const buttons = [
     ...createFailureButtons(result, guide, act),
     ...createNextButton(result, guide, act),
+    ...createOwnFailureOffers(result, place, act),
     ...createRunButton(result, act),
   ];
   report.replaceChildren(
     html('div', { class: 'offers' }, ...buttons),
-    html('div', { class: 'lines' }, ...lines),
+    ...createLines(lines, act, result.failed[0]?.scenario),
     ...createFold(result, place, act),
   );
   report.scrollTop = 0;
-  find('status').textContent = sumUp(result, lines.at(-1)?.textContent ?? '');
+  const lastLine = (lines.at(-1) ?? []).map(({ text }) => text).join('');
+  find('status').textContent = sumUp(result, lastLine);
 }
 
 /** Shows the first failure while grading continues. The final report replaces it. */

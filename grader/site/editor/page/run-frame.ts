@@ -4,8 +4,9 @@ import { RunViewer } from '../../../viewer/page/run-viewer.ts';
 import type { RunFrame } from './run-pane.ts';
 
 export function exposeViewer(view: LabView): void {
-  (window as RunFrame).showRun = (shown, onCode) => {
+  (window as RunFrame).showRun = (shown, isExplained, onCode) => {
     const viewer = new RunViewer(structuredClone(shown), view, onCode);
+    viewer.element.classList.toggle('explained', isExplained);
     document.body.append(viewer.element);
     viewer.open();
   };

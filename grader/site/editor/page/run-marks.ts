@@ -8,7 +8,7 @@ export const SET_MARKS = StateEffect.define<readonly LineMark[]>();
 const decorate = ({ state, values }: LineMark): Decoration =>
   Decoration.line({
     class: `run-${state}`,
-    attributes: values === '' ? {} : { 'data-values': values },
+    attributes: values === '' ? {} : { 'data-values': values, title: values },
   });
 
 /** The line highlights. An edit clears them, since they would no longer match the code. */

@@ -15,14 +15,21 @@ function moveSplitter(line: HTMLElement, wanted: number): void {
 
 /** The range of the code pane's height, in percent. The pane shrinks as the report gets longer. */
 const [MIN_CODE, MAX_CODE] = [54, 72];
+/** The code pane shrinks this far if a failure's rule and question wouldn't be visible otherwise. */
+const MIN_CODE_FOR_LEAD = 35;
 
 /** Resizes the pane below a splitter to fit its content, unless the user has moved the splitter. */
 export function fitSplitter(line: HTMLElement, pane: HTMLElement): void {
   if (line.dataset['placed']) return;
   moveSplitter(line, MAX_CODE);
-  const missing = pane.scrollHeight - pane.clientHeight;
-  const share = Math.floor(MAX_CODE - (100 * missing) / (line.parentElement?.clientHeight ?? 1));
-  moveSplitter(line, Math.max(MIN_CODE, share));
+  const findShare = (height: number): number => {
+    const missing = height - pane.clientHeight;
+    return Math.floor(MAX_CODE - (100 * missing) / (line.parentElement?.clientHeight ?? 1));
+  };
+  const top = pane.getBoundingClientRect().top - pane.scrollTop;
+  const lead = [...pane.querySelectorAll('.lead')].at(-1)?.getBoundingClientRect().bottom ?? top;
+  const least = Math.max(MIN_CODE_FOR_LEAD, Math.min(MIN_CODE, findShare(lead - top)));
+  moveSplitter(line, Math.max(least, findShare(pane.scrollHeight)));
 }
 
 /** Moves a splitter, unless the user has already moved it. */

@@ -5,6 +5,9 @@ const findStepInUrl = (): string | undefined =>
     ({ id }) => `#${id}` === location.hash,
   )?.value;
 
+/** Returns the step in a URL such as `lab1-editor.html#answer-A2`. */
+export const findAnswerInUrl = (): string | undefined => /^#answer-(.+)/.exec(location.hash)?.[1];
+
 /** Calls `showStep` when the URL changes to a step. Returns the step in the current URL, if any. */
 export function watchStepUrl(showStep: (step: string) => void): string | undefined {
   addEventListener('hashchange', () => {

@@ -66,10 +66,9 @@ export type VersionsContext = {
   readonly lab: EditorLab;
   readonly work: Work;
   readonly passingVersions: PassingVersions;
-  /** Called after a restore. `path` is set if a single file was restored. */
-  readonly onRestore: (path?: string) => void;
-  /** Called after restoring a version that passed these steps. */
-  readonly onRestorePassing: (steps: readonly string[]) => void;
+  /** Called after a single file has been restored. */
+  readonly onRestore: (path: string) => void;
+  readonly restoreVersion: (version: PassingVersion) => void;
 };
 
 function createPassingVersion(
@@ -77,14 +76,16 @@ function createPassingVersion(
   context: VersionsContext,
   close: () => void,
 ): HTMLElement {
-  const { lab, work, passingVersions, onRestore } = context;
-  const title = html('b', { class: 'green' }, `✓ Passed ${version.steps.join(', ')}`);
-  const item = html('details', {}, html('summary', {}, title, ` ${formatTime(version.time)}`));
+  const { lab, work, passingVersions, restoreVersion } = context;
+  const { steps, replaced, time } = version;
+  const title = [
+    ...(replaced ? [html('b', {}, `Your code before answer ${replaced.answer} `)] : []),
+    ...(steps.length > 0 ? [html('b', { class: 'green' }, `✓ Passed ${steps.join(', ')} `)] : []),
+  ];
+  const item = html('details', {}, html('summary', {}, ...title, formatTime(time)));
   const restore = (): void => {
-    work.replaceLab(lab, version.files);
     close();
-    onRestore();
-    context.onRestorePassing(version.steps);
+    restoreVersion(version);
   };
   const forget = (): void => {
     passingVersions.forget(version);

@@ -1,4 +1,4 @@
-/** Reads the editor's grading history from browser storage. */
+/** Reads and writes the editor's grading history in browser storage. */
 import type { GradingHistory } from '../../../engine/grading/lab-status.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
 import type { SafeStorage } from './safe-storage.ts';
@@ -27,6 +27,12 @@ export function readHistory(
   }
   return { steps: {}, verdicts: {} };
 }
+
+export const writeHistory = (
+  storage: Pick<SafeStorage, 'set'>,
+  { id }: { id: string },
+  history: GradeHistory,
+): void => storage.set(`history:${id}`, JSON.stringify(history));
 
 export const toGradingHistory = ({
   steps,

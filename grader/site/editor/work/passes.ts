@@ -46,9 +46,8 @@ export const isLabFinished = (
   stamp: string,
 ): boolean => parts.every((part) => part.challenge || isPartFinished(part, history, stamp));
 
-/** Summarizes the latest results, for example "32 of 100 points, 7 not graded since your edit". */
-export function describePoints({ parts }: EditorLab, history: GradeHistory, stamp: string): string {
-  const { points, verdicts, passes } = history;
+/** Summarizes the latest results, for example "32 of 100 points, 5 extra". */
+export function describePoints({ parts }: EditorLab, { points, verdicts }: GradeHistory): string {
   if (!points) return '';
   const sum = (ids: readonly string[]): number =>
     ids.reduce((all, id) => all + (Number(points[id]) || 0), 0);
@@ -56,10 +55,8 @@ export function describePoints({ parts }: EditorLab, history: GradeHistory, stam
     parts.flatMap(({ challenge = false, scenarios }) => (challenge === isExtra ? scenarios : []));
   const isPassed = (id: string): boolean => verdicts[id] === 'pass';
   const [passed, extra] = [list(false).filter(isPassed), list(true).filter(isPassed)];
-  const old = sum([...passed, ...extra].filter((id) => passes?.[id]?.stamp !== stamp));
   return [
     `${sum(passed)} of ${sum(list(false))} points`,
     ...(extra.length > 0 ? [`${sum(extra)} extra`] : []),
-    ...(old > 0 ? [`${old} not graded since your edit`] : []),
   ].join(', ');
 }
