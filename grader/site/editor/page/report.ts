@@ -256,7 +256,7 @@ export function createLookReport(
 
 /** Explains a failure on the student's own earlier labs, in a box above the report. */
 export function showOwnFailure(
-  { lines, failed }: PageResult,
+  result: PageResult,
   { place, act }: Parameters<typeof showReport>[1],
 ): void {
   const report = find('report');
@@ -269,7 +269,8 @@ export function showOwnFailure(
       html('b', {}, 'On your own earlier labs.'),
       ' Your score is not affected.',
     ),
-    ...createLines(splitReport(lines, place), act, failed[0]?.scenario),
+    ...createLines(splitReport(result.lines, place), act, result.failed[0]?.scenario),
+    ...createFold(result, place, act),
   );
   report.querySelector('.own-failure')?.remove();
   report.prepend(box);

@@ -32,6 +32,11 @@ test.each([
   expect(listTopFive(query)).toContain(place);
 });
 
+test.each(['TypeScript', 'Python', 'forgotten await', 'narrowing', 'sort numbers'])(
+  '"%s" finds the page on TypeScript',
+  (query) => expect(listTopFive(query).join()).toContain('typescript.html'),
+);
+
 test('every glossary entry is among the first five results for its name', () => {
   const entries = sections.filter(({ href }) => href.startsWith('glossary.html#'));
   expect(entries.length).toBeGreaterThan(200);

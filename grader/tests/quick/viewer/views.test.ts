@@ -110,6 +110,12 @@ describe('in the Lab 3 view', () => {
   });
 });
 
+test('the Lab 4 view knows a client in an excerpt that lacks its start', async () => {
+  const run = new RecordedTrace().start('c1').start('n1');
+  const cards = readCards(await loadView('lab4-kv'), run);
+  expect(cards.map(({ summary }) => summary)).toEqual(['client', 'follower']);
+});
+
 test('the default view shows the contents of each disk', async () => {
   const { view } = await import('../../../viewer/plain-view.ts');
   const run = new RecordedTrace().start('a').save('a', { memory: { tasks: 2 } });

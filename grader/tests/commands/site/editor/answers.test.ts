@@ -1,0 +1,66 @@
+import { describe, expect, test } from 'vitest';
+import { readAnswers } from '../../../../engine/answers/answers.ts';
+import { buildAnswerFiles } from '../../../../engine/answers/find-answer.ts';
+import { LABS } from '../../../../labs/index.ts';
+import { buildSite } from '../../../../site/build-site.ts';
+import { planAnswerCode, planAnswerHistory } from '../../../../site/editor/work/plan-answer.ts';
+import { folderOf } from '../../../../site/editor/work/work.ts';
+import { DATA, LAB1 } from '../../../support/site/editor/editor-labs.ts';
+
+const site = await buildSite({ isServed: false, hasEditors: true });
+const findEditorLab = (id: string) => DATA.labs.find((lab) => lab.id === id) ?? LAB1;
+const readPrograms = (id: string) =>
+  JSON.parse(/\{.*\}/s.exec(String(site.get(`assets/answers/${id}-programs.js`)))?.[0] ?? '');
+
+describe('continuing from an answer', () => {
+  test.each(LABS)("in $id puts the answer's files in place of the skeletons", (lab) => {
+    const shown = findEditorLab(lab.id);
+    for (const answer of readAnswers(lab)) {
+      const files = [...buildAnswerFiles(lab, answer)].map(([file, text]) => [
+        folderOf(lab) + file,
+        text,
+      ]);
+      expect(planAnswerCode(shown, shown.skeletons, readPrograms(lab.id), answer.id)).toEqual({
+        ...shown.skeletons,
+        ...Object.fromEntries(files),
+      });
+    }
+  });
+
+  test("keeps the student's added files, and the helpers of their other independent parts", () => {
+    const lab = findEditorLab('lab7');
+    const own = {
+      [`${folderOf(lab)}register.ts`]: "import { mine } from './paxos.ts';",
+      [`${folderOf(lab)}paxos.ts`]: 'export const mine = 1;',
+      [`${folderOf(lab)}scratch.ts`]: '// mine',
+    };
+    const files = planAnswerCode(lab, { ...lab.skeletons, ...own }, readPrograms('lab7'), 'B');
+    expect(files).toMatchObject(own);
+    expect(files[`${folderOf(lab)}consensus.ts`]).toContain("from './paxos-2.ts'");
+  });
+
+  test('counts the earlier steps as done, and takes away the results of the replaced code', () => {
+    const [a = '', b = '', c = ''] = LAB1.parts.map(({ scenarios }) => scenarios[0]);
+    const failed = LAB1.parts[0]?.scenarios[1] ?? '';
+    const before = {
+      steps: { A1: 'complete', A2: 'broken', B2: 'complete', C1: 'complete' },
+      verdicts: { [a]: 'pass', [failed]: 'fail', [b]: 'pass', [c]: 'pass' },
+    } as const;
+    const { steps, verdicts } = planAnswerHistory(LAB1, before, 'B2');
+    expect(Object.keys(steps)).toEqual(['A1', 'A2', 'A3', 'A4', 'A5', 'B1']);
+    expect(new Set(Object.values(steps))).toEqual(new Set(['complete']));
+    expect(verdicts).toEqual({ [a]: 'pass' });
+  });
+
+  test('leaves the progress of other independent parts alone', () => {
+    const lab = findEditorLab('lab7');
+    const [a = '', b = '', c = ''] = lab.parts.map(({ scenarios }) => scenarios[0]);
+    const before = {
+      steps: { A1: 'broken', B1: 'complete', C1: 'complete' },
+      verdicts: { [a]: 'fail', [b]: 'pass', [c]: 'pass' },
+    } as const;
+    const { steps, verdicts } = planAnswerHistory(lab, before, 'B');
+    expect(steps).toEqual({ A1: 'broken', C1: 'complete' });
+    expect(verdicts).toEqual({ [a]: 'fail', [c]: 'pass' });
+  });
+});
