@@ -19,10 +19,10 @@ export const renderAnswerFold = (name: string, summary: Html): Html =>
     </div>
   </details>`;
 
-export function renderAnswerOffer(lab: Lab, answer: Answer): Html {
-  const command = formatAnswerCommand(lab, answer);
+export function renderAnswerOffer(lab: Lab, answer: Answer, isInEditor = false): Html {
+  const command = html`or run <code>${formatAnswerCommand(lab, answer)}</code>`;
   return html`<div class="worked-answer">
-    <p>Stuck after the hints? Open the answer, or run <code>${command}</code>.</p>
+    <p>Stuck after the hints? Open the answer, ${isInEditor ? 'and continue from it' : command}.</p>
     ${renderAnswerFold(nameAnswer(lab, answer), html`Show the answer to ${describeTopic(answer)}`)}
   </div>`;
 }

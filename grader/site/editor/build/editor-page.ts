@@ -103,7 +103,7 @@ const renderAnswerTemplates = (lab: Lab, assignment: SitePage | undefined): Html
   (assignment?.answers ?? []).map(
     (answer) =>
       html`<template data-answer-for="${answer.steps.join(' ')}"
-        >${renderAnswerOffer(lab, answer)}</template
+        >${renderAnswerOffer(lab, answer, true)}</template
       >`,
   );
 

@@ -13,6 +13,7 @@ import type { ExampleArrow, ExampleCall, ExampleRun } from './example-run.ts';
 import { findTypedLine, setClientText } from './typed-client.ts';
 
 const TITLES = ['deposit 10 for alice', 'balance of bob'];
+const PYTHON_OPERATORS = ' In TypeScript, “and” is &&, “or” is ||, and “not” is !.';
 const MAX_EVENTS = 2000;
 const MAX_ARROWS = 8;
 /** How many ms to keep running after the scenario ends, so that the late reply arrives. */
@@ -95,7 +96,9 @@ export async function runExample(text: string): Promise<ExampleRun> {
     const { message } = error as Error;
     const [, reason = message, line] = /^(.*) \((\d+):\d+\)$/.exec(message) ?? [];
     const problem = `Your code could not be parsed: ${reason}${line ? ` on line ${line}` : ''}.`;
-    return { arrows: [], calls: [], problem, source: readLine(line) };
+    const source = readLine(line);
+    const advice = /\b(and|or|not)\b/.test(source ?? '') ? PYTHON_OPERATORS : '';
+    return { arrows: [], calls: [], problem: problem + advice, source };
   }
   const { outcome } = await runPlay(kit);
   // A violation stops the run early, so rerun without rules to get the late reply into the diagram.

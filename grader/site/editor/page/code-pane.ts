@@ -67,6 +67,12 @@ export class CodePane {
     if (main) requestAnimationFrame(() => this.#scrollTo(main));
   }
 
+  /** Scrolls the first highlight back into view, after the pane has shrunk. */
+  showMarkAgain(): void {
+    const [main] = this.#marks;
+    if (main && this.#isUnchanged(main.file)) this.#scrollTo(main);
+  }
+
   #scrollTo({ file, line }: LineMark): void {
     const { doc } = this.view.state;
     if (file !== this.path || line > doc.lines) return;

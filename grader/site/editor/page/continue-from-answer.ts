@@ -8,7 +8,10 @@ import { planAnswerCode, planAnswerHistory } from '../work/plan-answer.ts';
 import type { SafeStorage } from '../work/safe-storage.ts';
 import type { Work } from '../work/work.ts';
 import { find, loadScript, type Act } from './elements.ts';
-import { showNotice } from './notices.ts';
+import { hideNotice, showNotice } from './notices.ts';
+
+/** Hide this notice once the student moves on, or its Undo would set aside their newer work. */
+export const ANSWER_NOTICE = 'answer';
 
 export type AnswerContext = {
   readonly place: EditorContext;
@@ -45,7 +48,7 @@ export async function continueFromAnswer(context: AnswerContext, id: string): Pr
   const programs = await loadScript<AnswerPrograms>(`answers/${lab.id}-programs`).catch(() => {});
   if (!programs) {
     const text = 'The answer’s code could not be downloaded, so nothing was changed. Try again.';
-    return showNotice('kept', { text, isUrgent: true });
+    return showNotice(ANSWER_NOTICE, { text, isUrgent: true });
   }
 
   work.refresh();
@@ -55,7 +58,8 @@ export async function continueFromAnswer(context: AnswerContext, id: string): Pr
   if (Object.keys({ ...current, ...files }).some((path) => current[path] !== files[path])) {
     const version = backUp(context, id);
     work.replaceLab(lab, files);
-    showNotice('kept', {
+    hideNotice('kept');
+    showNotice(ANSWER_NOTICE, {
       text:
         `You now have the code of answer ${id}. To get your own code back, press Undo now, ` +
         'or restore it from “Earlier versions” at any time.',

@@ -165,7 +165,13 @@ function createNextButton(result: PageResult, guide: Guide, act: Act): HTMLEleme
   const next = findNextStep(result, guide);
   if (!next) return [];
   const text = `Continue to step ${next.id}: ${next.title}`;
-  return [button(text, () => guide.showStep(next.id), { class: 'primary' })];
+  const goOn = (): void => {
+    guide.showStep(next.id);
+    find('step').focus();
+    offer.remove();
+  };
+  const offer = button(text, goOn, { class: 'primary' });
+  return [offer];
 }
 
 /** Whether a line of the report offers to grade what `createNextButton` already leads to. */

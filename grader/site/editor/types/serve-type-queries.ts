@@ -2,6 +2,7 @@
 import ts from 'typescript';
 import { COMPILER_HINT, type TypeDiagnostic } from '../../../engine/programs/type-diagnostics.ts';
 import type { Files } from '../editor-data.ts';
+import { findSilentMistakes } from './find-silent-mistakes.ts';
 import type { QueryResults, TypeQuery, Suggestion } from './type-queries.ts';
 
 type QueryHandlers = {
@@ -74,7 +75,18 @@ function findDefinition(
 /** Reports only the first syntax error, if any, since one missing brace can cause dozens more. */
 function findDiagnostics(service: ts.LanguageService, file: string): ts.Diagnostic[] {
   const [first] = service.getSyntacticDiagnostics(file);
-  return first ? [first] : service.getSemanticDiagnostics(file);
+  if (first) return [first];
+  const program = service.getProgram();
+  const source = program?.getSourceFile(file);
+  const mistakes = program && source ? findSilentMistakes(program, source) : [];
+  return [...mistakes, ...service.getSemanticDiagnostics(file)];
+}
+
+/** Keeps a message's first line, unless the next one is about a promise, as after a missing await. */
+function summarizeMessage(message: ts.Diagnostic['messageText']): string {
+  if (typeof message === 'string') return message;
+  const reason = message.next?.[0]?.messageText;
+  return reason?.startsWith("Type 'Promise<") ? reason : message.messageText;
 }
 
 /** Checks the program's files in the folder of `entry`. */
@@ -86,7 +98,7 @@ function checkProgram(service: ts.LanguageService, entry: string): TypeDiagnosti
     .flatMap((source) =>
       findDiagnostics(service, source.fileName).map(({ start = 0, code, messageText }) => {
         const { line, character } = source.getLineAndCharacterOfPosition(start);
-        const message = typeof messageText === 'string' ? messageText : messageText.messageText;
+        const message = summarizeMessage(messageText);
         return {
           file: source.fileName.slice(1),
           line: line + 1,

@@ -178,9 +178,7 @@ test('a store that never snapshots gets no extra seeds', async () => {
   const labs = store();
   const lab4 = editSources(labs.lab4, 'index - trimmedAt >= MAX_LOG / 2', 'index < 0');
   const options = { ...submit({ ...labs, lab4 }), only: '4c-restart', base: 'solution' };
-  expect((await gradeWith(options)).rows).toMatchObject([
-    { score: 0, seeds: { ran: 8 } },
-  ]);
+  expect((await gradeWith(options)).rows).toMatchObject([{ score: 0, seeds: { ran: 8 } }]);
 });
 
 test('--base FILE uses only that Raft', async () => {

@@ -110,6 +110,49 @@ test('the files and progress from before an answer can be restored after a reloa
   expect(tab.errors).toEqual([]);
 });
 
+test('Undo is withdrawn after an edit, and a passing version gets its points back', async () => {
+  const tab = await openStep('lab1', 'A2');
+  const continueFrom = async (step: string): Promise<void> => {
+    await tab.click(`label:has(#step-${step})`);
+    await tab.click(`text=Show the answer to step ${step}`);
+    await tab.click('.continue button');
+    await waitForText(tab, '#status', `Step ${step}: `);
+  };
+  await continueFrom('A3');
+  await waitForText(tab, '.headline', 'and so do A1, A2');
+  const points = await tab.innerText('#points');
+  await continueFrom('A1');
+  expect(await tab.innerText('#points')).toBe('7 of 100 points');
+  expect(await tab.innerText('#notices')).toContain('Undo');
+  await tab.locator('.cm-content').pressSequentially(' ');
+  expect(await tab.innerText('#notices')).toBe('');
+
+  await tab.click('#versions');
+  const version = tab.locator('dialog details:has-text("Passed A1, A2, A3")');
+  await version.locator('summary').click();
+  await version.locator('text=Restore these files').click();
+  await waitForText(tab, '#points', points);
+  expect(await tab.locator('#steps .complete').count()).toBe(3);
+});
+
+test('the mistakes of a Python programmer are named, although some of them compile', async () => {
+  const files = readAnswerFiles('lab1', 'A2');
+  const file = 'labs/lab1-rpc/client.ts';
+  const mistakes = `
+    const unused = async (env: ClientEnv, ids: Set<string>, next: () => Promise<() => void>) => {
+      void env.sleep(1);
+      if ('id' in { id: 1 } && 'id' in ids) next()();
+    };`;
+  const client = editSource(files[file] ?? '', 'await env.sleep', 'env.sleep') + mistakes;
+  const tab = await openStep('lab1', 'A2', { [file]: client });
+  await tab.click('#grade-step');
+  await waitForText(tab, '.type-errors', '3 type errors');
+  expect(await tab.innerText('.type-errors')).toMatch(
+    /env\.sleep doesn't wait[^]*entries of a Set[^]*Is an await missing/,
+  );
+  await waitForText(tab, '.run-acted', 'call<M');
+});
+
 test.runIf(IS_FULL_RUN)("a failure on the student's own Raft shows that Raft's code", async () => {
   const files = { ...readAnswerFiles('lab3', 'D3'), ...readAnswerFiles('lab4', 'A3') };
   const votes = 'labs/lab3-raft/votes.ts';
