@@ -55,19 +55,19 @@ function renderPieces(
   });
 }
 
-/** Offers to continue from an answer. The editor replaces the `data-continue` part with a button. */
+/** Offers to continue from an answer. The editor puts its button in `data-continue`. */
 function renderContinuation(lab: Lab, answer: Answer, editor: SitePage | undefined): Html {
   const { independent } = answer.part;
   const loss = independent
     ? `your files for part ${answer.id}`
     : 'your files for this lab, including any work on later steps,';
   const href = `${editor?.file}#answer-${answer.steps[0]}`;
-  const link = html`<a href="${href}">Continue from this answer in the editor</a>, or in a terminal`;
+  const link = html`<a href="${href}">Continue from this answer in the editor</a>, or`;
   return html`<section class="continue">
     <h3>Still stuck?</h3>
     <p>You can replace ${loss} with this answer’s code. Your own work is backed up first.</p>
     <p data-continue="${answer.id}">
-      ${editor ? link : 'To do that'}, run
+      ${editor ? link : 'To do that,'} run
       <code>npm run reset ${nameAnswer(lab, answer)} -- --answer</code>.
     </p>
   </section>`;

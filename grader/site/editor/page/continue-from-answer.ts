@@ -69,6 +69,7 @@ export async function continueFromAnswer(context: AnswerContext, id: string): Pr
         'Earlier versions': () => find('versions').click(),
       },
     });
+    find('notices').scrollIntoView({ block: 'nearest' }); // On a phone, the page scrolls.
   }
   writeHistory(storage, lab, planAnswerHistory(lab, readHistory(storage, lab), id));
   const part = id.charAt(0);

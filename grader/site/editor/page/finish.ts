@@ -1,4 +1,4 @@
-/** The summary shown when the current code passes all of a part, or all of a lab's required parts. */
+/** The summary shown when the current code passes a whole part, or a lab's required parts. */
 import {
   compareWithKnown,
   hasKnownProtocols,
@@ -109,7 +109,7 @@ function listWaysAfterPart(
   return [
     next &&
       step &&
-      button(`Continue to part ${next.id}: ${next.title}`, () => guide.showStep(step.id), {
+      button(`Continue to part ${next.id}: ${next.title}`, () => guide.continueTo(step.id), {
         class: 'inline bold',
       }),
     questions &&

@@ -125,6 +125,12 @@ export class Guide {
     this.onStep();
   }
 
+  /** Shows a step and focuses its text, for a button that won't be there afterward. */
+  continueTo(step: string): void {
+    this.showStep(step);
+    find('step').focus();
+  }
+
   /** Opens the current step's answer at its button, for a student who has read it elsewhere. */
   openAnswer(): void {
     const fold = find('task').querySelector<HTMLDetailsElement>('[data-answer]');
@@ -203,8 +209,8 @@ export class Guide {
   }
 
   /**
-   * Updates each step's and scenario's status indicator from the grading history. A pass stays green
-   * after an edit, because the next step that passes has it rechecked.
+   * Updates each step's and scenario's status indicator from the grading history. A pass stays
+   * green after an edit, because the next step that passes has it rechecked.
    */
   showHistory(history: GradeHistory, stamp: string): void {
     const { steps, verdicts } = history;
@@ -230,6 +236,9 @@ export class Guide {
   }
 
   showTab(shown: Tab): void {
+    // Hiding the pane that has the focus would send a keyboard user back to the top of the page.
+    if (TABS.some((tab) => tab !== shown && find(tab).contains(document.activeElement)))
+      find(`show-${shown}`).focus({ preventScroll: true });
     for (const tab of TABS) {
       find(tab).hidden = tab !== shown;
       find(`show-${tab}`).ariaPressed = String(tab === shown);

@@ -2,14 +2,13 @@ import { MAX_SHOWN_ERRORS, type SourceError } from '../../../engine/base/source-
 import { listInvolvedFunctions } from '../../../engine/recording/involved-functions.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import { HINT_TEXTS } from '../../../formats/text/hint-texts.ts';
-import { VERDICT_EXPLANATIONS } from '../../../formats/text/verdict-explanations.ts';
 import type { PageEvent, PageResult } from '../grading/page-grade.ts';
-import { nameLab } from '../text/commands.ts';
 import { splitReport, type ReportPiece, type ReportContext } from '../text/report-pieces.ts';
 import { createWordLinker, type WordLinker } from './glossary-words.ts';
 import type { Guide } from './guide.ts';
 import { createSimilarHint } from './similar-hint.ts';
-import { button, createPiece, find, html, openDialog, type Act } from './elements.ts';
+import { createFailureButtons, createOffers, repeatsNextButton } from './report-offers.ts';
+import { createPiece, find, html, type Act } from './elements.ts';
 
 /**
  * Matches the start of a report line: its indentation, plus the time and node columns of a trace
@@ -125,90 +124,6 @@ export function showTypeErrors(
   guide.addFirstHint(html('details', {}, html('summary', {}, title), ...list()));
 }
 
-/** Creates the buttons for investigating the first failure. */
-function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLElement[] {
-  const [first] = result.failed;
-  if (!first || result.grade.buildErrors) return [];
-  const { scenario, step } = first;
-  const row = result.grade.rows.find(({ id }) => id === scenario);
-  const rule = row?.failure?.violation?.rule ?? '';
-  const word = rule || (row?.verdict ?? '');
-  const meaning = VERDICT_EXPLANATIONS[word];
-  const explain = (): void => void openDialog(word, html('p', {}, meaning ?? ''));
-  const showHint = (): void => {
-    guide.showStep(step);
-    guide.showHint();
-  };
-  return [
-    ...(result.runs[scenario]
-      ? [button('Show the run', () => act({ kind: 'run', scenario }))]
-      : []),
-    ...(guide.hasRule(rule) ? [button(`Explain ${rule}`, () => act({ kind: 'rule', rule }))] : []),
-    ...(meaning === undefined ? [] : [button(`What “${word}” means`, explain)]),
-    button(`Hint for ${step}`, showHint),
-  ];
-}
-
-/** Returns the step to continue to, if the current step is complete and nothing failed. */
-function findNextStep({ steps, next, failed }: PageResult, guide: Guide): PageResult['next'] {
-  const isDone = steps.some(({ step, done }) => step === guide.step && done);
-  return isDone && failed.length === 0 ? next : undefined;
-}
-
-/** Creates a button for what comes next. */
-function createNextButton(result: PageResult, guide: Guide, act: Act): HTMLElement[] {
-  const { partToCheck: part } = result;
-  if (part !== undefined) {
-    const grade = (): void => act({ kind: 'grade', selection: { part } });
-    return [button(`Check all of part ${part}`, grade, { class: 'primary' })];
-  }
-  const next = findNextStep(result, guide);
-  if (!next) return [];
-  const text = `Continue to step ${next.id}: ${next.title}`;
-  const goOn = (): void => {
-    guide.showStep(next.id);
-    find('step').focus();
-    offer.remove();
-  };
-  const offer = button(text, goOn, { class: 'primary' });
-  return [offer];
-}
-
-/** Whether a line of the report offers to grade what `createNextButton` already leads to. */
-function repeatsNextButton(
-  line: readonly ReportPiece[],
-  result: PageResult,
-  guide: Guide,
-): boolean {
-  const next = result.partToCheck ?? findNextStep(result, guide)?.id;
-  return line.some(({ action }) => {
-    if (action?.kind !== 'grade' || action.selection.isOnReference) return false;
-    return next !== undefined && (action.selection.step ?? action.selection.part) === next;
-  });
-}
-
-/** If a part passes only on the reference, offers its failure on the student's own earlier labs. */
-function createOwnFailureOffers({ grade }: PageResult, place: ReportContext, act: Act) {
-  const { ownFailure, culprit, replacedLabs = [] } = grade.fallbacks?.[0] ?? {};
-  if (!ownFailure) return [];
-  const labs = culprit === undefined ? replacedLabs : [culprit];
-  const show = (): void => act({ kind: 'run', scenario: ownFailure.id });
-  return [
-    button(`Show the failure on your ${labs.map(nameLab).join(' and ')}`, show),
-    ...labs
-      .filter((lab) => place.labs.some(({ id }) => id === lab))
-      .map((lab) =>
-        html('a', { href: `${lab}-editor.html`, target: '_blank' }, `Open ${nameLab(lab)}`),
-      ),
-  ];
-}
-
-function createRunButton({ grade, failed }: PageResult, act: Act): HTMLElement[] {
-  const scenario = grade.rows.find(({ verdict }) => verdict === 'pass')?.id;
-  if (scenario === undefined || failed.length > 0 || grade.fallbacks) return [];
-  return [button('Show a run', () => act({ kind: 'run', scenario }))];
-}
-
 /** Shows a message at the top of the report, replacing the previous one. */
 export function showHeadline(look: 'good' | 'bad', ...content: readonly (Node | string)[]): void {
   const report = find('report');
@@ -308,12 +223,7 @@ export function showReport(
   const lines = splitReport([...result.lines.slice(0, -1), ...score], place).filter(
     (line) => !repeatsNextButton(line, result, guide),
   );
-  const buttons = [
-    ...createFailureButtons(result, guide, act),
-    ...createNextButton(result, guide, act),
-    ...createOwnFailureOffers(result, place, act),
-    ...createRunButton(result, act),
-  ];
+  const buttons = createOffers(result, { guide, place, act });
   report.replaceChildren(
     html('div', { class: 'offers' }, ...buttons),
     ...createLines(lines, act, result.failed[0]?.scenario),

@@ -15,7 +15,7 @@ function moveSplitter(line: HTMLElement, wanted: number): void {
 
 /** The range of the code pane's height, in percent. The pane shrinks as the report gets longer. */
 const [MIN_CODE, MAX_CODE] = [54, 72];
-/** The code pane shrinks this far if a failure's rule and question wouldn't be visible otherwise. */
+/** The code pane shrinks this far if a failure's rule and question need the room. */
 const MIN_CODE_FOR_LEAD = 35;
 
 /** Resizes the pane below a splitter to fit its content, unless the user has moved the splitter. */

@@ -82,7 +82,7 @@ function findDiagnostics(service: ts.LanguageService, file: string): ts.Diagnost
   return [...mistakes, ...service.getSemanticDiagnostics(file)];
 }
 
-/** Keeps a message's first line, unless the next one is about a promise, as after a missing await. */
+/** Keeps a message's first line, unless the next one points to a missing await. */
 function summarizeMessage(message: ts.Diagnostic['messageText']): string {
   if (typeof message === 'string') return message;
   const reason = message.next?.[0]?.messageText;

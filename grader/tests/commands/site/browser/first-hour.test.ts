@@ -61,8 +61,9 @@ test("the answers to A2 and A3 can be pasted into the worked example's client", 
   const client = editSource(unique, /.*env\.net\.send.*/, `${retry}\n${deadline}`) + keepSending;
   const tab = await openStep('lab1', 'A3', { 'labs/lab1-rpc/client.ts': client });
   await tab.click('#grade-step');
-  await tab.waitForSelector('#step-A3.complete');
-  await waitForText(tab, '#types', 'No type errors');
+  await waitForText(tab, '#types', 'type error');
+  expect(await tab.innerText('#types')).toBe('No type errors');
+  expect(await tab.getAttribute('#step-A3', 'class')).toBe('complete');
 });
 
 test('a failure shows its rule, question, run and line at once, until it is fixed', async () => {
