@@ -1,7 +1,8 @@
 /** A worked answer's button, which does in the editor what `npm run reset -- --answer` does. */
 import type { AnswerPrograms } from '../editor-data.ts';
+import type { GradeHistory } from '../grading/page-grade.ts';
 import type { EditorContext } from '../text/commands.ts';
-import { readHistory, writeHistory } from '../work/history.ts';
+import { readHistory } from '../work/history.ts';
 import { hashProgramFiles } from '../work/passes.ts';
 import type { PassingVersion, PassingVersions } from '../work/passing-versions.ts';
 import { planAnswerCode, planAnswerHistory } from '../work/plan-answer.ts';
@@ -19,6 +20,7 @@ export type AnswerContext = {
   readonly work: Work;
   readonly passingVersions: PassingVersions;
   readonly restoreVersion: (version: PassingVersion) => void;
+  readonly replaceHistory: (history: GradeHistory) => void;
   readonly act: Act;
 };
 
@@ -43,7 +45,7 @@ function backUp({ place, storage, work, passingVersions }: AnswerContext, answer
 
 /** @param id the answer's step, or its part if that is independent */
 export async function continueFromAnswer(context: AnswerContext, id: string): Promise<void> {
-  const { place, storage, work, restoreVersion, act } = context;
+  const { place, storage, work, restoreVersion, replaceHistory, act } = context;
   const { lab } = place;
   const programs = await loadScript<AnswerPrograms>(`answers/${lab.id}-programs`).catch(() => {});
   if (!programs) {
@@ -71,7 +73,7 @@ export async function continueFromAnswer(context: AnswerContext, id: string): Pr
     });
     find('notices').scrollIntoView({ block: 'nearest' }); // On a phone, the page scrolls.
   }
-  writeHistory(storage, lab, planAnswerHistory(lab, readHistory(storage, lab), id));
+  replaceHistory(planAnswerHistory(lab, readHistory(storage, lab), id));
   const part = id.charAt(0);
   act({ kind: 'grade', selection: id === part ? { part } : { part, step: id } });
 }

@@ -111,7 +111,8 @@ export function showTypeErrors(
   errors: readonly SourceError[],
   { guide, act }: Parameters<typeof showReport>[1],
 ): void {
-  const title = `${formatCount(errors.length, 'type error')}, which may explain the failure`;
+  const more = errors.length > MAX_SHOWN_ERRORS ? ` (the first ${MAX_SHOWN_ERRORS} are shown)` : '';
+  const title = `${formatCount(errors.length, 'type error')}, which may explain the failure${more}`;
   const list = (): HTMLElement[] =>
     errors.slice(0, MAX_SHOWN_ERRORS).map((error) => createTypeError(error, act));
   const section = html(

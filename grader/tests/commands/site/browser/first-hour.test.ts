@@ -117,7 +117,7 @@ test('Undo is withdrawn after an edit, and a passing version gets its points bac
     await tab.click(`label:has(#step-${step})`);
     await tab.click(`text=Show the answer to step ${step}`);
     await tab.click('.continue button');
-    await waitForText(tab, '#status', `Step ${step}: `);
+    await waitForText(tab, '#report', `Step ${step} passes`);
   };
   await continueFrom('A3');
   await waitForText(tab, '.headline', 'and so do A1, A2');
