@@ -31,6 +31,11 @@ test.each([
   ['With: npm run grade 3a-minority', 'With: [the Lab 3 editor|link,lab3-editor.html]'],
   ['With: npm run grade lab3', 'With: [the Lab 3 editor|link,lab3-editor.html]'],
   ['break-it.html#level=x (npm run notes)', '[the level x|link,break-it.html#level=x]'],
+  [
+    '  To see it: npm run grade 1a-herd -- --base solution',
+    '  To see it: [the grading run for 1a-herd, using the reference for earlier labs|' +
+      'grade,{scenario:1a-herd,isOnReference:true}]',
+  ],
   ['2 open tests fail: npm run open lab3b', '2 open tests fail'],
   ['  Replay:  npm run replay 1a-herd -- --seed 2', ''],
   ['<a href=x>notes/constructor.md</a>', '<a href=x>notes/constructor.md</a>'],
