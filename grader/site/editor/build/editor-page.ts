@@ -102,7 +102,7 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
 const renderAnswerTemplates = (lab: Lab, assignment: SitePage | undefined): Html[] =>
   (assignment?.answers ?? []).map(
     (answer) =>
-      html`<template data-answer-for="${answer.steps.join(' ')}"
+      html`<template id="answer-${answer.steps[0]}" data-answer-for="${answer.steps.join(' ')}"
         >${renderAnswerOffer(lab, answer, true)}</template
       >`,
   );
