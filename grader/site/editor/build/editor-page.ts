@@ -74,11 +74,17 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
       ${BOARD_LABS.includes(lab.id) ? BOARD_TAB : undefined}
       <select id="scenario" aria-label="Scenario"></select>
     </div>
+    <nav id="step-bar" aria-label="Previous and next step">
+      <button type="button" id="previous-step">←</button>
+      <button
+        type="button"
+        id="current-step"
+        title="Show this step’s text"
+        aria-live="polite"
+      ></button>
+      <button type="button" id="next-step">→</button>
+    </nav>
     ${renderSteps(lab)}
-    <p id="old" hidden>
-      Not graded since your last edit: <span id="old-steps"></span>.
-      <button type="button" class="inline" id="grade-old">Grade the whole lab</button>
-    </p>
     <div class="text" id="step" tabindex="0">
       <div id="finish"></div>
       <div id="task"></div>
@@ -96,8 +102,8 @@ function renderGuide(lab: Lab, sections: readonly Section[], notes: Html[], rule
 const renderAnswerTemplates = (lab: Lab, assignment: SitePage | undefined): Html[] =>
   (assignment?.answers ?? []).map(
     (answer) =>
-      html`<template data-answer-for="${answer.steps.join(' ')}"
-        >${renderAnswerOffer(lab, answer)}</template
+      html`<template id="answer-${answer.steps[0]}" data-answer-for="${answer.steps.join(' ')}"
+        >${renderAnswerOffer(lab, answer, true)}</template
       >`,
   );
 

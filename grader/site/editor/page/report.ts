@@ -2,13 +2,13 @@ import { MAX_SHOWN_ERRORS, type SourceError } from '../../../engine/base/source-
 import { listInvolvedFunctions } from '../../../engine/recording/involved-functions.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import { HINT_TEXTS } from '../../../formats/text/hint-texts.ts';
-import { VERDICT_EXPLANATIONS } from '../../../formats/text/verdict-explanations.ts';
 import type { PageEvent, PageResult } from '../grading/page-grade.ts';
 import { splitReport, type ReportPiece, type ReportContext } from '../text/report-pieces.ts';
 import { createWordLinker, type WordLinker } from './glossary-words.ts';
 import type { Guide } from './guide.ts';
 import { createSimilarHint } from './similar-hint.ts';
-import { button, createPiece, find, html, openDialog, type Act } from './elements.ts';
+import { createFailureButtons, createOffers, repeatsNextButton } from './report-offers.ts';
+import { createPiece, find, html, type Act } from './elements.ts';
 
 /**
  * Matches the start of a report line: its indentation, plus the time and node columns of a trace
@@ -28,15 +28,33 @@ function createLine(pieces: readonly ReportPiece[], act: Act, linkWords: WordLin
   return line;
 }
 
+/**
+ * Renders a report. If it explains a failure, its first paragraph has the rule and the question,
+ * and becomes the `lead`, which the pane always makes room for.
+ */
+function createLines(lines: readonly ReportPiece[][], act: Act, scenario?: string): HTMLElement[] {
+  const linkWords = createWordLinker();
+  const rows = lines.map((pieces) => createLine(pieces, act, linkWords));
+  if (scenario === undefined) return [html('div', { class: 'lines' }, ...rows)];
+  const blank = lines.findIndex((pieces) => pieces.length === 0);
+  const lead = rows.splice(0, blank < 0 ? rows.length : blank);
+  return [
+    html('div', { class: 'lines lead', 'data-scenario': scenario }, ...lead),
+    html('div', { class: 'lines' }, ...rows),
+  ];
+}
+
+/** Whether the report currently explains this scenario's failure. */
+export const isExplained = (scenario: string): boolean =>
+  [...find('report').querySelectorAll<HTMLElement>('.lead')].some(
+    ({ dataset }) => dataset['scenario'] === scenario,
+  );
+
 /** Folds what a report leaves out. It's rendered when it is first opened. */
 function createFold({ foldedLines }: PageResult, place: ReportContext, act: Act): HTMLElement[] {
   if (!foldedLines) return [];
   const fold = html('details', { class: 'rest' }, html('summary', {}, 'Scenarios and details'));
-  const fill = (): void => {
-    const linkWords = createWordLinker();
-    const lines = splitReport(foldedLines, place).map((one) => createLine(one, act, linkWords));
-    fold.append(html('div', { class: 'lines' }, ...lines));
-  };
+  const fill = (): void => fold.append(...createLines(splitReport(foldedLines, place), act));
   fold.addEventListener('toggle', fill, { once: true });
   return [fold];
 }
@@ -88,65 +106,23 @@ function createTypeError(error: SourceError, act: Act): HTMLElement {
   );
 }
 
-/** Adds the graded program's type errors to the top of the report, and as the first hint. */
+/** Adds the graded program's type errors below the report's lead, and as the first hint. */
 export function showTypeErrors(
   errors: readonly SourceError[],
   { guide, act }: Parameters<typeof showReport>[1],
 ): void {
-  const title = `${formatCount(errors.length, 'type error')}, which may explain the failure`;
+  const more = errors.length > MAX_SHOWN_ERRORS ? ` (the first ${MAX_SHOWN_ERRORS} are shown)` : '';
+  const title = `${formatCount(errors.length, 'type error')}, which may explain the failure${more}`;
   const list = (): HTMLElement[] =>
     errors.slice(0, MAX_SHOWN_ERRORS).map((error) => createTypeError(error, act));
   const section = html(
     'div',
-    { role: 'status' },
+    { class: 'type-errors lead', role: 'status' },
     html('b', { class: 'red' }, `${title}:`),
     ...list(),
   );
-  find('report').querySelector('.offers')?.after(section);
+  find('report').querySelector(':scope > .lead')?.after(section);
   guide.addFirstHint(html('details', {}, html('summary', {}, title), ...list()));
-}
-
-/** Creates the buttons for investigating the first failure. */
-function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLElement[] {
-  const [first] = result.failed;
-  if (!first || result.grade.buildErrors) return [];
-  const { scenario, step } = first;
-  const row = result.grade.rows.find(({ id }) => id === scenario);
-  const rule = row?.failure?.violation?.rule ?? '';
-  const word = rule || (row?.verdict ?? '');
-  const meaning = VERDICT_EXPLANATIONS[word];
-  const explain = (): void => void openDialog(word, html('p', {}, meaning ?? ''));
-  const showHint = (): void => {
-    guide.showStep(step);
-    guide.showHint();
-  };
-  return [
-    ...(result.runs[scenario]
-      ? [button('Show the run', () => act({ kind: 'run', scenario }), { class: 'primary' })]
-      : []),
-    ...(guide.hasRule(rule) ? [button(`Explain ${rule}`, () => act({ kind: 'rule', rule }))] : []),
-    ...(meaning === undefined ? [] : [button(`What “${word}” means`, explain)]),
-    button(`Hint for ${step}`, showHint),
-  ];
-}
-
-/** Creates a button for what comes next, if the current step is complete and nothing failed. */
-function createNextButton(result: PageResult, guide: Guide, act: Act): HTMLElement[] {
-  const { steps, next, partToCheck: part, failed } = result;
-  if (part !== undefined) {
-    const grade = (): void => act({ kind: 'grade', selection: { part } });
-    return [button(`Check all of part ${part}`, grade, { class: 'primary' })];
-  }
-  const isDone = steps.some(({ step, done }) => step === guide.step && done);
-  if (!isDone || !next || failed.length > 0) return [];
-  const text = `Continue to step ${next.id}: ${next.title}`;
-  return [button(text, () => guide.showStep(next.id), { class: 'primary' })];
-}
-
-function createRunButton({ grade, failed }: PageResult, act: Act): HTMLElement[] {
-  const scenario = grade.rows.find(({ verdict }) => verdict === 'pass')?.id;
-  if (scenario === undefined || failed.length > 0) return [];
-  return [button('Show a run', () => act({ kind: 'run', scenario }))];
 }
 
 /** Shows a message at the top of the report, replacing the previous one. */
@@ -190,16 +166,37 @@ export function createLookReport(
   result: PageResult,
   { guide, place, act }: Parameters<typeof showReport>[1],
 ): HTMLElement[] {
-  const linkWords = createWordLinker();
-  const lines = splitReport(result.lines, place).map((one) => createLine(one, act, linkWords));
   const buttons = createFailureButtons(result, guide, act);
   const [first] = result.failed;
   if (first) guide.setFailureHints(first.step, createFailureHints(result, place, act));
   return [
     ...(buttons.length > 0 ? [html('div', { class: 'offers' }, ...buttons)] : []),
-    html('div', { class: 'lines' }, ...lines),
+    ...createLines(splitReport(result.lines, place), act, first?.scenario),
     ...createFold(result, place, act),
   ];
+}
+
+/** Explains a failure on the student's own earlier labs, in a box above the report. */
+export function showOwnFailure(
+  result: PageResult,
+  { place, act }: Parameters<typeof showReport>[1],
+): void {
+  const report = find('report');
+  const box = html(
+    'section',
+    { class: 'own-failure' },
+    html(
+      'p',
+      { role: 'status' },
+      html('b', {}, 'On your own earlier labs.'),
+      ' Your score is not affected.',
+    ),
+    ...createLines(splitReport(result.lines, place), act, result.failed[0]?.scenario),
+    ...createFold(result, place, act),
+  );
+  report.querySelector('.own-failure')?.remove();
+  report.prepend(box);
+  report.scrollTop = 0;
 }
 
 /**
@@ -224,22 +221,18 @@ export function showReport(
       text: span.text.replace(`${place.lab.title}:`, scope ? `${scope}:` : '$&'),
     })),
   );
-  const linkWords = createWordLinker();
-  const lines = splitReport([...result.lines.slice(0, -1), ...score], place).map((pieces) =>
-    createLine(pieces, act, linkWords),
+  const lines = splitReport([...result.lines.slice(0, -1), ...score], place).filter(
+    (line) => !repeatsNextButton(line, result, guide),
   );
-  const buttons = [
-    ...createFailureButtons(result, guide, act),
-    ...createNextButton(result, guide, act),
-    ...createRunButton(result, act),
-  ];
+  const buttons = createOffers(result, { guide, place, act });
   report.replaceChildren(
     html('div', { class: 'offers' }, ...buttons),
-    html('div', { class: 'lines' }, ...lines),
+    ...createLines(lines, act, result.failed[0]?.scenario),
     ...createFold(result, place, act),
   );
   report.scrollTop = 0;
-  find('status').textContent = sumUp(result, lines.at(-1)?.textContent ?? '');
+  const lastLine = (lines.at(-1) ?? []).map(({ text }) => text).join('');
+  find('status').textContent = sumUp(result, lastLine);
 }
 
 /** Shows the first failure while grading continues. The final report replaces it. */
