@@ -1,15 +1,15 @@
 /** Checks each answer against the history of calls on the same key. */
 import {
   checkStore,
-  type EventOf,
   type Plain,
   type StoreCommand,
   type StoreOperation,
   type StoreValue,
   type TraceEvent,
 } from '#harness';
+import { CallHistory, type RecordedCall } from '../../../kit/calls/call-history.ts';
 import type { Monitor, MonitorContext } from '../../../kit/monitor.ts';
-import { describeCall, findWritten, proveCall, quote, type Call } from './calls.ts';
+import { describeCall, findWritten, proveCall, quote } from './calls.ts';
 
 export const ANSWER_RULES = ['nothing-invented', 'agreement', 'linearizable'] as const;
 
@@ -19,7 +19,7 @@ const EXPECTED: Readonly<Record<string, string>> = {
   propose: 'propose must return the decided string',
 };
 
-function toOperation({ asked, answered, begin, end }: Call): StoreOperation {
+function toOperation({ asked, answered, begin, end }: RecordedCall): StoreOperation {
   const { node, method: op, args } = asked;
   const operation = { op, key: args[0], expected: args[1], value: findWritten(asked) };
   const answer = op === 'put' ? undefined : (answered?.value as StoreValue | undefined);
@@ -28,37 +28,26 @@ function toOperation({ asked, answered, begin, end }: Call): StoreOperation {
 
 export class AnswerRules implements Monitor {
   readonly #context: MonitorContext;
-  readonly #byKey = new Map<Plain | undefined, Call[]>();
-  readonly #open = new Map<number, Call>();
-  #events = 0;
+  readonly #history = new CallHistory(({ args }) => args[0]);
 
   constructor(context: MonitorContext) {
     this.#context = context;
   }
 
   observe(event: TraceEvent): void {
-    if (event.type === 'invoke') {
-      const call = { asked: event, begin: this.#events++, end: Infinity };
-      this.#open.set(event.call, call);
-      this.#byKey.set(event.args[0], [...this.#findHistory(event), call]);
-    }
-    const call = event.type === 'return' && this.#open.get(event.call);
-    if (!call) return;
-    this.#open.delete(event.call);
-    call.answered = event;
-    call.end = this.#events++;
+    const call = this.#history.observe(event);
     // Skip puts: a put can always be linearized just before it returns.
-    if (event.method !== 'put') this.#judge(call, event.value);
+    if (call?.answered && call.asked.method !== 'put') this.#judge(call, call.answered.value);
   }
 
-  #findHistory({ args }: EventOf<'invoke'>): readonly Call[] {
-    return this.#byKey.get(args[0]) ?? [];
-  }
-
-  #judge(call: Call, value: Plain): void {
+  #judge(call: RecordedCall, value: Plain): void {
     const { node, method, args } = call.asked;
-    const history = this.#findHistory(call.asked);
-    const fail = (rule: string, text: string, calls: readonly Pick<Call, 'asked'>[]): void => {
+    const history = this.#history.listRelated(call.asked);
+    const fail = (
+      rule: string,
+      text: string,
+      calls: readonly Pick<RecordedCall, 'asked'>[],
+    ): void => {
       const rows = calls.flatMap(proveCall).toSorted((a, b) => a.at - b.at);
       this.#context.report(rule, node, text, rows);
     };
