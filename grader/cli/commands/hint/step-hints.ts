@@ -22,7 +22,7 @@ const toParagraphs = (text: string): string[] =>
 export function readStepHints(readme: string, step: string): Hint[] {
   const start = readme.indexOf(`<details><summary><b>${step}</b>`);
   if (start < 0) return [];
-  const [all = ''] = readme.slice(start).replaceAll('\r\n', '\n').split('</details></details>');
+  const [all = ''] = readme.slice(start).replaceAll('\r\n', '\n').split('</details>');
   const [question = '', ...others] = all.split('<details><summary>').slice(1);
   return [
     { title: 'A question', paragraphs: toParagraphs(question.replace(/^<b>\w+<\/b> /, '')) },
