@@ -78,6 +78,7 @@ async function importSources() {
   const { register } = await import('tsx/esm/api');
   register();
   return import('./cli/main.ts').catch((error) => {
+    if (error?.name === 'ManifestError') fail(error.message);
     if (process.env.TSX_DISABLE_CACHE) throw error;
     // tsx discards a damaged cache entry only if the entry is no longer valid JSON.
     return handOver(path.join(root, 'grader/start.mjs'), {

@@ -1,21 +1,30 @@
 /** The schema of a lab's manifest. A lab has parts (A to E), which have steps (A1, A2…). */
 import * as z from 'zod';
+import { createSteps } from './create-steps.ts';
+import { describeIssue } from './describe-issue.ts';
 
 export const Step = z.strictObject({
-  id: z.string().regex(/^[A-E]\d$/),
+  id: z.string().regex(/^[A-E]\d$/, 'expected a step ID from A1 to E9'),
   title: z.string(),
   /** Faults that the program must list in `claim.survives`, or the step counts as not started. */
   claims: z.array(z.string()).readonly().optional(),
 });
 
-export const Part = z.strictObject({
-  id: z.string().regex(/^[A-E]$/),
+const WrittenPart = z.strictObject({
+  id: z.string().regex(/^[A-E]$/, 'expected a letter from A to E'),
   title: z.string(),
   points: z.int().positive(),
-  hours: z.string(),
+  /** The estimated time, such as `3` or `'2-3'`. */
+  hours: z.union([z.string(), z.number()], "expected a time such as '2-3'").default(''),
   /** The files that the student edits in this part. */
   files: z.array(z.string()),
-  steps: z.array(Step),
+  /** The steps, or just their titles. By default, the part is a single step. */
+  steps: z
+    .union(
+      [z.array(z.string()).max(9), z.array(Step)],
+      "expected up to nine titles, such as ['retry']",
+    )
+    .optional(),
   /** Scenario IDs, in the order in which they are run and reported. */
   scenarios: z.array(z.string()),
   /**
@@ -44,8 +53,18 @@ export const Part = z.strictObject({
   needs: z.record(z.string(), z.array(z.string())).default({}),
 });
 
+export const Part = WrittenPart.transform(({ hours, steps, ...part }) => {
+  const written = steps ?? [part.title];
+  const hasTitles = written.every((step) => typeof step === 'string');
+  return {
+    ...part,
+    hours: String(hours),
+    steps: hasTitles ? createSteps(part.id, ...written) : (written as Step[]),
+  };
+});
+
 const Manifest = z.strictObject({
-  id: z.string().regex(/^lab\d$/),
+  id: z.string().regex(/^lab\d$/, 'expected lab and one digit, such as lab8'),
   folder: z.string(),
   /**
    * A warning for later labs that build on this one, about behavior that is legal but surprising.
@@ -57,19 +76,24 @@ const Manifest = z.strictObject({
   /** Students design the protocol, so runs of the reference solution aren't comparable. */
   hasOwnProtocol: z.boolean().default(false),
   /** The default seed counts of scripted (`story`) and randomized (`swarm`) scenarios. */
-  seeds: z.strictObject({ story: z.int().positive(), swarm: z.int().positive() }),
+  seeds: z
+    .strictObject({ story: z.int().positive().default(8), swarm: z.int().positive().default(20) })
+    .prefault({}),
   /**
    * The template for a new suite: a scenario, and a mutant (buggy solution) that fails it. In labs
-   * where students write rules, `start` names a folder of starter files to copy on top.
+   * where students write rules, `start` names a folder of starter files to copy on top. The
+   * default is the lab's first scenario.
    */
-  example: z.strictObject({
-    scenario: z.string(),
-    mutant: z.string(),
-    start: z.string().optional(),
-  }),
+  example: z
+    .strictObject({
+      scenario: z.string(),
+      mutant: z.string().optional(),
+      start: z.string().optional(),
+    })
+    .optional(),
   /** Provided files in the lab's folder that students must not change. */
-  given: z.array(z.string()),
-  parts: z.array(Part),
+  given: z.array(z.string()).default(['types.ts', 'index.ts']),
+  parts: z.array(Part).min(1, 'expected at least one part'),
   /** Two costs of one scenario that the website plots against each other. */
   plot: z.strictObject({ scenario: z.string(), x: z.string(), y: z.string() }).optional(),
   /**
@@ -97,7 +121,9 @@ const Manifest = z.strictObject({
 
 export type Step = z.infer<typeof Step>;
 export type Part = z.infer<typeof Part>;
-export type Lab = z.infer<typeof Manifest> & {
+type ParsedManifest = z.infer<typeof Manifest>;
+export type Lab = ParsedManifest & {
+  readonly example: NonNullable<ParsedManifest['example']>;
   /** The labs that this lab depends on, in course order. */
   readonly lower: readonly Lab[];
   /** Steps that aren't graded because the handout's suite drops all their scenarios. */
@@ -106,9 +132,38 @@ export type Lab = z.infer<typeof Manifest> & {
 /** A lab's manifest as written, before defaults are applied. */
 export type LabManifest = z.input<typeof Manifest>;
 
+/** A mistake in a lab's `lab.ts`. The message names the file and the field. */
+export class ManifestError extends Error {
+  override readonly name = 'ManifestError';
+}
+
+const findRepeated = (ids: readonly string[]): string | undefined =>
+  ids.find((id, i) => ids.indexOf(id) < i);
+
+/** Finds a mistake that the schema can't see, because it involves several fields or labs. */
+function findConflict(lab: ParsedManifest, earlier: readonly Lab[]): string | undefined {
+  const { id, folder, parts } = lab;
+  if (earlier.some((other) => other.id === id)) return `id: there is already a ${id}`;
+  if (!folder.startsWith(id)) return `folder: expected a name that starts with ${id}-`;
+  const part = findRepeated(parts.map((other) => other.id));
+  if (part !== undefined) return `parts: there are two parts ${part}`;
+  const scenario = findRepeated(parts.flatMap(({ scenarios }) => scenarios));
+  return scenario === undefined ? undefined : `scenarios: ${scenario} is listed twice`;
+}
+
+/** @throws ManifestError */
+function parseManifest(manifest: LabManifest, earlier: readonly Lab[]): ParsedManifest {
+  const { data, error } = Manifest.safeParse(manifest, { reportInput: true });
+  const problem = data ? findConflict(data, earlier) : describeIssue(error);
+  if (data && problem === undefined) return data;
+  const folder = manifest?.folder ?? `${manifest?.id ?? 'lab'}*`;
+  throw new ManifestError(`grader/labs/${folder}/lab.ts: ${problem}.`);
+}
+
 /**
  * Validates the manifests and resolves the dependencies between labs. If a handout contains only
  * electives, they are treated as required labs.
+ * @throws ManifestError
  */
 export function createLabs(
   manifests: readonly LabManifest[],
@@ -116,9 +171,12 @@ export function createLabs(
 ): Lab[] {
   const hasRequiredLab = manifests.some((lab) => isInStudentCopy(lab) && !lab.elective);
   const labs: Lab[] = [];
-  for (const lab of z.array(Manifest).parse(manifests)) {
+  for (const manifest of manifests) {
+    const lab = parseManifest(manifest, labs);
+    const { example = { scenario: lab.parts.flatMap(({ scenarios }) => scenarios)[0] ?? '' } } =
+      lab;
     const lower = labs.filter(({ id }) => lab.parts.some(({ needs }) => needs[id] !== undefined));
-    labs.push({ ...lab, lower, elective: lab.elective && hasRequiredLab });
+    labs.push({ ...lab, example, lower, elective: lab.elective && hasRequiredLab });
   }
   return labs;
 }

@@ -73,6 +73,14 @@ export type Scenario = {
 
 export type ScenarioOf<S extends Story> = Omit<Scenario, 'run'> & { run(story: S): Promise<void> };
 
+/** Fills in the fields that any scenario may leave out, whether it's in a lab or in a suite. */
+export function completeScenario<T extends Partial<Scenario>>(
+  scenario: T,
+): T & Pick<Scenario, 'note' | 'shape' | 'witnesses'> {
+  const { note = '', shape = 'story', witnesses = {} } = scenario;
+  return { ...scenario, note, shape, witnesses };
+}
+
 /** Fills in the options whose defaults differ between built-in scenarios and all others. */
 export const applyCustomDefaults = ({
   checksEfficiency = true,

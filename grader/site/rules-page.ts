@@ -25,8 +25,12 @@ const renderRule = (rule: Rule, lab: Lab, pages: readonly SitePage[]): Html => h
     <p class="sentence">${rule.sentence}</p>
     ${rule.question === undefined ? undefined : html`<p><b>Ask yourself:</b> ${rule.question}</p>`}
     <dl>
-      <dt>Read</dt>
-      <dd>${renderNoteLink(rule.note, pages)}</dd>
+      ${
+        rule.note === ''
+          ? undefined
+          : html`<dt>Read</dt>
+              <dd>${renderNoteLink(rule.note, pages)}</dd>`
+      }
       ${
         rule.cites === undefined
           ? undefined

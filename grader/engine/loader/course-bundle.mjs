@@ -6,6 +6,7 @@ import path from 'node:path';
 import { openBundleFolder } from '../install/places.mjs';
 import { importFromCourse } from './import-from-course.mjs';
 import { findKeptBundle, keepBundle } from './kept-bundle.mjs';
+import { useLabAssertions } from './lab-assertions.mjs';
 import { listReadFiles, useOriginals } from './use-originals.mjs';
 
 /** Old bundles are kept for this long, because a long-running command may still need one. */
@@ -16,6 +17,7 @@ const CONFIG_FILES = [
   'package.json',
   'tsconfig.json',
   'grader/engine/loader/course-bundle.mjs',
+  'grader/engine/loader/lab-assertions.mjs',
   'grader/engine/loader/use-originals.mjs',
 ];
 
@@ -76,6 +78,7 @@ export async function openCourseBundle(root, name, options) {
     plugins: [
       ...(options.plugins ?? []),
       ignoreSystemFiles,
+      useLabAssertions(root),
       useOriginals(root),
       importFromCourse(root, UNBUNDLED_PACKAGES),
     ],

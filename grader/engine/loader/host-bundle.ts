@@ -9,6 +9,7 @@ import { listReadFiles, useOriginals } from './use-originals.mjs';
 import { openBundleFolder } from '../install/places.mjs';
 import { ROOT } from '../paths.ts';
 import { importFromCourse } from './import-from-course.mjs';
+import { useLabAssertions } from './lab-assertions.mjs';
 import { writeFileAtomic } from '../saved/write-file-atomic.ts';
 
 const ENTRY = 'program.ts';
@@ -20,6 +21,7 @@ const CONFIG_FILES = [
   'tsconfig.json',
   'grader/engine/loader/host-bundle.ts',
   'grader/engine/loader/import-from-course.mjs',
+  'grader/engine/loader/lab-assertions.mjs',
   'grader/engine/loader/use-originals.mjs',
 ];
 
@@ -40,7 +42,7 @@ export async function bundleProgram(
     // would load before the polyfills that it has to freeze.
     external: EXTERNAL,
     logLevel: 'silent',
-    plugins: [...plugins],
+    plugins: [useLabAssertions(ROOT), ...plugins],
     metafile: true,
   }));
   const sources = Object.keys(metafile.inputs).filter((file) => file !== ENTRY);
@@ -126,19 +128,23 @@ export function hostProcessSource(
   overrides?: object,
 ): string {
   const files = Object.entries(scenarios);
-  const modules = files.map(([id], i) => `${JSON.stringify(id)}: s${i}`).join(', ');
+  const modules = files
+    .map(([id], i) => `${JSON.stringify(id)}: completeScenario(s${i})`)
+    .join(', ');
   const prepare = quotePath(path.join(ROOT, 'grader/engine/suites/runtime/prepare-scenarios.ts'));
   const scenarioTable = overrides
     ? `prepareScenarios({ ${modules} }, ${JSON.stringify(overrides)})`
     : `{ ${modules} }`;
   return [
     `import { serve } from ${quotePath(path.join(ROOT, 'grader/engine/host/host.ts'))};`,
-    `import { addRules } from ${quotePath(path.join(ROOT, 'grader/kit/lab-kit.ts'))};`,
+    `import { completeScenario } from ${quotePath(path.join(ROOT, 'grader/kit/scenario.ts'))};`,
+    `import { addRules, prepareKit } from ${quotePath(path.join(ROOT, 'grader/kit/lab-kit.ts'))};`,
     `import { kit } from ${quotePath(path.join(ROOT, 'grader/labs', lab, 'story/index.ts'))};`,
     rules === undefined ? 'const rules = undefined;' : `import { rules } from ${quotePath(rules)};`,
     ...files.map(([, file], i) => `import s${i} from ${quotePath(file)};`),
     ...(overrides ? [`import { prepareScenarios } from ${prepare};`] : []),
-    `serve({ kit: addRules(kit, rules), scenarios: ${scenarioTable} });`,
+    `const labKit = prepareKit(kit, ${JSON.stringify(lab)});`,
+    `serve({ kit: addRules(labKit, rules), scenarios: ${scenarioTable} });`,
   ].join('\n');
 }
 

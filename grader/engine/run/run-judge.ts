@@ -49,7 +49,9 @@ export class RunJudge {
   }
 
   #report(...[rule, node, text, proof]: Parameters<ReportViolation>): void {
-    if (!this.#ruleIds.includes(rule)) return;
+    // An exception stops the run, so it's a violation even in a lab that doesn't declare the rule.
+    const isImplicit = rule === NO_THROW && !this.#kit.rules.rules.some(({ id }) => id === rule);
+    if (!this.#ruleIds.includes(rule) && !isImplicit) return;
     const at = this.#run.now();
     if (this.#violations.some((earlier) => earlier.at < at)) return;
     const isLimit = this.#kit.rules.rules.some(({ id, judgesSpeed }) => id === rule && judgesSpeed);

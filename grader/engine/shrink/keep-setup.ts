@@ -22,3 +22,12 @@ export function createSetupCheck(
     return [...kept].every((action) => setups.get(action)?.every((one) => kept.has(one)) ?? true);
   };
 }
+
+/** Returns a function that tells whether a script has every call that `original` makes by its end. */
+export function createCallCheck(original: Script): (candidate: Script) => boolean {
+  const calls = original.steps.filter(({ action }) => action.do === 'invoke');
+  return ({ steps, until = Infinity }) => {
+    const kept = new Set(steps.map(({ action }) => action));
+    return calls.every(({ at, action }) => at > until || kept.has(action));
+  };
+}

@@ -1,8 +1,12 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import type { Scenario } from '../../kit/scenario.ts';
+import type { LabKit } from '../../kit/lab-kit.ts';
+import { completeScenario, type Scenario } from '../../kit/scenario.ts';
 import { displayPath, suiteFolder } from '../paths.ts';
+import { describeLoadError } from '../run/describe-load-error.ts';
+import { loadLabKit } from '../run/load-kit.ts';
 import type { SuiteEntry } from './choose-scenarios.ts';
+import { findLabScenarioProblem } from './scenario-schema.ts';
 import { allScenarioIds, type Lab, type Part } from '../../kit/manifest.ts';
 
 export type { SuiteEntry };
@@ -18,7 +22,14 @@ export const createPlaceholder = (part: Part): Scenario => ({
   run: () => Promise.reject(new Error('this scenario cannot be read')),
 });
 
-async function loadScenario({ folder }: Lab, file: string): Promise<Scenario | string> {
+/** Returns the scenario, or else what is wrong with it. */
+async function loadScenario(
+  lab: Lab,
+  kit: LabKit,
+  part: Part,
+  file: string,
+): Promise<Scenario | string> {
+  const { folder } = lab;
   if (!existsSync(file)) return "listed in the manifest, but the file doesn't exist";
   const id = path.basename(file, '.ts');
   try {
@@ -26,20 +37,13 @@ async function loadScenario({ folder }: Lab, file: string): Promise<Scenario | s
     const { default: scenario } = (await import(`../../labs/${folder}/scenarios/${id}.ts`)) as {
       default?: Scenario;
     };
-    return typeof scenario?.run === 'function' ? scenario : 'its default export is not a scenario';
+    if (typeof scenario !== 'object' || !scenario) return 'its default export is not a scenario';
+    const problem = findLabScenarioProblem(file, scenario, { lab, part, kit });
+    if (!problem) return completeScenario(scenario);
+    return (problem.line === undefined ? '' : `line ${problem.line}: `) + problem.text;
   } catch (error) {
     return describeLoadError(error as Error, path.basename(file));
   }
-}
-
-/** Reduces a load error to its location and first message, without the path or code excerpt. */
-function describeLoadError({ message, name, stack = '' }: Error, file: string): string {
-  const [first = '', second] = message.split('\n');
-  // esbuild's format: `file.ts:12:3: ERROR: message`.
-  const position = /:(\d+):(\d+): ERROR: (.*)$/.exec(second ?? '');
-  if (position) return `line ${position[1]}, column ${position[2]}: ${position[3]}`;
-  const line = new RegExp(`/${file}:(\\d+)`).exec(stack)?.[1];
-  return `${line === undefined ? '' : `line ${line}: `}${name}: ${first}`;
 }
 
 export const scenarioFiles = (lab: Lab): Readonly<Record<string, string>> =>
@@ -47,17 +51,18 @@ export const scenarioFiles = (lab: Lab): Readonly<Record<string, string>> =>
     allScenarioIds(lab).map((id) => [id, path.join(suiteFolder(lab), `${id}.ts`)]),
   );
 
-/** Loads a lab's built-in scenarios, in manifest order. */
+/** Loads a lab's own scenarios, in manifest order. @throws UsageError if its kit doesn't load */
 export async function readSuite(
   lab: Lab,
   kind: 'scenarios' | 'unscored' = 'scenarios',
 ): Promise<SuiteEntry[]> {
   const folder = suiteFolder(lab);
+  const kit = await loadLabKit(lab);
   const entries = lab.parts.flatMap((part) => part[kind].map((id) => ({ id, part })));
   return Promise.all(
     entries.map(async ({ id, part }) => {
       const file = path.join(folder, `${id}.ts`);
-      const scenario = await loadScenario(lab, file);
+      const scenario = await loadScenario(lab, kit, part, file);
       const common = { id, part, file, shownFile: displayPath(file) };
       return typeof scenario === 'string'
         ? { ...common, scenario: createPlaceholder(part), loadError: scenario }

@@ -19,7 +19,7 @@ const NAMES: Readonly<Record<string, string>> = {
     formats grading histories language limits measurements own-protocol own-tests public story-api
     story workspace`,
   'docs/instructors/*.md': `
-    class customizing exam-answers platforms submissions suites teaching term`,
+    add-a-lab class customizing exam-answers platforms submissions suites teaching term`,
   'docs/pictures/*.png': 'break-it preview run-dark run-light',
   'notes/*.md': `
     00-start-here 01-why-distributed 02-fallacies 03-time-and-order 04-messages-and-rpc

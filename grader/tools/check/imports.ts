@@ -19,6 +19,8 @@ export async function checkImports(tree: FileTree): Promise<Problem[]> {
   return all.toSorted((a, b) => (formatProblem(a) < formatProblem(b) ? -1 : 1));
 }
 
+const BUILT_IN_LAB = /^lab[1-7]-/;
+
 /** The `#` aliases in package.json, with their target paths. */
 type ImportAliases = readonly (readonly [name: string, path: string])[];
 
@@ -69,7 +71,8 @@ function checkImport(
   const never = rule.forbidden?.some(fits);
   const withType = rule.allowed.filter((pattern) => pattern.startsWith('type '));
   const asType = !never && withType.some((pattern) => fits(pattern.slice('type '.length)));
-  if (!never && rule.allowed.some(fits)) return undefined;
+  const extras = BUILT_IN_LAB.test(lab ?? '') ? [] : (rule.allowedInAddedLabs ?? []);
+  if (!never && [...rule.allowed, ...extras].some(fits)) return undefined;
   if (asType && typeOnly) return undefined;
   if (asType) {
     const text = `imports values from "${specifier}": ${rule.reason}. Write \`import type\`.`;

@@ -58,9 +58,22 @@ function archiveOriginal(tree: FileTree, { source, copy }: Original): void {
 
 /** Compares the originals with their sources. With `fix`, overwrites the originals instead. */
 export function checkOriginals(tree: FileTree, fix: boolean): Problem[] {
+  const missing = LABS.flatMap(({ folder, given, parts }) =>
+    Object.entries({ given, files: parts.flatMap(({ files }) => files) }).flatMap(
+      ([field, names]) =>
+        names
+          .filter((name) => !tree.files.includes(`labs/${folder}/${name}`))
+          .map((name) => ({
+            file: `grader/labs/${folder}/lab.ts`,
+            text: `${field}: there is no labs/${folder}/${name}.`,
+          })),
+    ),
+  );
+  if (missing.length > 0) return missing;
+
   // Lab 2 starts from a working program, so its skeletons don't need a `todo`.
   const solved = listStudentFiles(LABS).filter(
-    (file) => !file.startsWith('labs/lab2-') && !tree.read(file).includes("todo('"),
+    (file) => !file.startsWith('labs/lab2-') && !/todo\(['"`]/.test(tree.read(file)),
   );
   if (solved.length > 0) return solved.map((file) => ({ file, text: SOLVED }));
 

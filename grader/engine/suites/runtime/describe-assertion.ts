@@ -2,6 +2,7 @@ import { AssertionError } from 'node:assert';
 import { stripVTControlCharacters } from 'node:util';
 import { chai } from '@vitest/expect';
 import { cutText } from '#harness';
+import { recognizeAssertions } from '../../run/assertions.ts';
 import { describeFirstDifference, type Equality } from './first-difference.ts';
 
 type Failure = Error & {
@@ -41,7 +42,7 @@ const EQUALITIES: Readonly<Record<string, Equality>> = {
   '==': 'coercing',
 };
 
-/** Returns the report text for a suite's failed assertion, or undefined for any other error. */
+/** Returns the report text for a failed assertion, or undefined for any other error. */
 export function describeAssertion(error: unknown): string | undefined {
   if (!isFailure(error)) return undefined;
   const nodeError = error instanceof AssertionError ? error : undefined;
@@ -62,3 +63,5 @@ export function describeAssertion(error: unknown): string | undefined {
   if (error.showDiff === false || isQuoted || not + expected === actual) return text;
   return `${text} Expected: ${not}${expected}. Actual: ${actual}.`;
 }
+
+recognizeAssertions(describeAssertion);
