@@ -39,7 +39,8 @@ export const describeIncluded = (files: readonly string[]): string[] =>
     ? []
     : [
         'These added files are included, because a page or code refers to them:',
-        ...listBriefly(files),
+        // Never shortened, since this list is the only guard against a mistaken link.
+        ...files.toSorted().map((file) => `  ${escapeControlChars(file)}`),
       ];
 
 /** Names the `added` files in `home` that aren't `included`, but that a link could bring in. */

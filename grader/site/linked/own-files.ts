@@ -6,7 +6,7 @@ import { isCode } from '../../engine/install/locate-file.ts';
 import { isToolCode } from '../../engine/install/used-files.ts';
 import { findOriginal } from '../../engine/loader/skeletons.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
-import { listCourseLabFiles } from './lab-code.ts';
+import { isTestOrPlay } from './lab-code.ts';
 
 const PACKAGES = 'class/queue engine/install/formatter engine/install/like-node site/editor';
 
@@ -38,7 +38,7 @@ const NAMES: Readonly<Record<string, string>> = {
     raft-terms read-write-quorums request-fates sequential-history session-history siblings
     sloppy-quorum snapshot split-brain three-generals two-generals two-phase-commit up-to-date
     vector-clocks version-vectors views write-back`,
-  'labs/*': 'AGENTS.md tsconfig.json LAB/README.md',
+  'labs/*': 'AGENTS.md tsconfig.json LAB/README.md lab1-rpc/worked-example.ts',
   'solutions/*': 'README.md LAB/DEBRIEF.md',
   'grader/*': `
     bundled-cli.mjs launch.mjs start.mjs engine/install/course-lock.json
@@ -76,14 +76,11 @@ export const isNamedFile = (file: string): boolean => NAMED.has(file);
 
 /** Returns a test for the course's own files. A lab that an instructor has added counts too. */
 export function createOwnFileTest(): (file: string) => boolean {
-  let inLabs: string[] | undefined;
   const folders = LABS.flatMap(({ folder }) => [`grader/labs/${folder}/`, `solutions/${folder}/`]);
   return (file) => {
     if (isNamedFile(file) || isToolCode(file)) return true;
-    if (LABS.some(({ folder }) => file.startsWith(`labs/${folder}/`))) {
-      inLabs ??= LABS.flatMap(listCourseLabFiles);
-      return inLabs.includes(file) && (isCode(file) || findOriginal(file) !== undefined);
-    }
+    if (LABS.some(({ folder }) => file.startsWith(`labs/${folder}/`)))
+      return isTestOrPlay(file) || findOriginal(file) !== undefined;
     if (!folders.some((folder) => file.startsWith(folder)))
       return isCode(file) && SHARED_CODE.test(file);
     return isCode(file) || LAB_DATA.test(file) || ORIGINAL.test(file);
