@@ -1,92 +1,138 @@
-/** Finds code that takes outside data while a lab is graded. No hash is sure to cover that data. */
+/**
+ * Finds test code that can take data which no version hash covers. The bundler follows the imports
+ * of the labs and the suite. The engine isn't searched: editing it changes the course's version.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import type { BuildFailure, BuildResult, Metafile, Plugin } from 'esbuild';
 import { isCode } from '../../engine/install/locate-file.ts';
-import {
-  findLabFolder,
-  findUsedFiles,
-  removeTypeImports,
-} from '../../engine/install/used-files.ts';
-import { listStudentFiles } from '../../engine/programs/provided-files.ts';
-import { listSuiteCode } from '../../engine/suites/read-course-imports.ts';
-import type { SuiteFiles } from '../../engine/suites/suite-files.ts';
-import { LABS, type Lab } from '../../labs/index.ts';
-import { FOR_REAL_MACHINES, listFilesAtStart, readCode } from './course-version.ts';
-import { listEscapingImports, listOutsideUses, toPackageName } from './list-outside-uses.ts';
-import { isTrustedReader } from './trusted-readers.ts';
+import { quotePath } from '../../engine/loader/host-bundle.ts';
+import { runBundler } from '../../engine/loader/run-bundler.ts';
+import { useOriginals } from '../../engine/loader/use-originals.mjs';
+import { gradingFolder, packageFolder, ROOT } from '../../engine/paths.ts';
+import { isCourseSource } from '../../engine/suites/course-imports.ts';
+import type { CustomSuite } from '../../engine/suites/custom-suite.ts';
+import { listOutsideGlobals } from '../../engine/suites/list-outside-globals.ts';
+import { readCourseImports } from '../../engine/suites/read-course-imports.ts';
+import { readSuiteFiles } from '../../engine/suites/suite-files.ts';
+import { scenarioFiles } from '../../engine/suites/suite.ts';
+import type { Lab } from '../../labs/index.ts';
+import { listFilesAtStart } from './course-version.ts';
 
 export type UntrackedCode = { readonly file: string; /** What it uses. */ readonly name: string };
 
-type Code = readonly (readonly [file: string, text: string])[];
+/** Node's modules and the course's packages that compute, and read nothing. */
+const SELF_CONTAINED = `assert buffer crypto events path perf_hooks querystring stream
+  string_decoder timers url util zlib @jridgewell/trace-mapping @noble/hashes @petamoriken/float16
+  @vitest/expect acorn acorn-walk chardet core-js diff fast-check iconv-lite ses string-width vitest
+  zod`.split(/\s+/);
 
-/** Matches the tools that run and score every lab. They take no outside data themselves. */
-const CORE = /^(grader\/(engine\/grading|kit)|labs\/harness(?!\/real\/))\//;
-/** Don't follow these files' imports, which lead to the loader and to every other lab. */
-const ENTRY_POINTS = [
-  'grader/labs/run-scenario.ts',
-  'grader/labs/index.ts',
-  'grader/labs/former-names/kit.ts',
-];
+/** Matches the imports that aren't followed. `#kit` leads to the engine, `#labN` to a program. */
+const SAFE_IMPORT = new RegExp(`^(#(kit|lab\\d+)$|(node:)?(${SELF_CONTAINED.join('|')})(/|$))`);
 
-function findUse(
-  code: Code,
-  list: (file: string, text: string) => string[],
-): UntrackedCode | undefined {
-  for (const [file, text] of code) {
-    const [name] = list(file, text);
-    if (name) return { file, name };
+/** Matches the members of `process` that take no data from outside. */
+const SAFE_GLOBAL = /^process\.(stdout|stderr|exit|nextTick|hrtime|uptime|cpuUsage|memoryUsage)$/;
+
+const followImports: Plugin = {
+  name: 'follow-imports',
+  setup({ onResolve, resolve }) {
+    onResolve({ filter: SAFE_IMPORT }, () => ({ external: true }));
+    // A suite is outside the course, but uses its aliases.
+    onResolve({ filter: /^#/ }, ({ path: name, kind, resolveDir }) =>
+      resolveDir === ROOT || isCourseSource(resolveDir)
+        ? undefined
+        : resolve(name, { kind, resolveDir: ROOT }),
+    );
+  },
+};
+
+function listEntryPoints(labs: readonly Lab[], suite?: CustomSuite): string[] {
+  const inLabs = labs
+    .flatMap((lab) => [lab, ...lab.lower])
+    .flatMap((lab) => [
+      ...['lab.ts', 'story/index.ts'].map((name) => path.join(gradingFolder(lab), name)),
+      ...Object.values(scenarioFiles(lab)).filter((file) => fs.existsSync(file)),
+    ]);
+  if (!suite) return inLabs;
+  const scenarios = suite.entries.filter(({ loadError }) => !loadError).map(({ file }) => file);
+  return [inLabs, path.join(suite.folder, 'lab.ts'), scenarios, suite.rules ?? []].flat();
+}
+
+const bundle = (files: readonly string[]): Promise<BuildResult<{ metafile: true }>> =>
+  runBundler(() => ({
+    stdin: {
+      contents: files.map((file) => `import ${quotePath(file)};`).join('\n'),
+      resolveDir: ROOT,
+    },
+    absWorkingDir: ROOT,
+    nodePaths: [path.dirname(packageFolder('zod'))],
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    write: false,
+    metafile: true,
+    logLevel: 'silent',
+    logOverride: { 'unsupported-dynamic-import': 'error', 'unsupported-require-call': 'error' },
+    plugins: [useOriginals(ROOT), followImports],
+  }));
+
+/** esbuild appends import attributes to the name of a file that is imported in two ways. */
+const toFile = (input: string): string => path.resolve(ROOT, input.replace(/ with \{.*\}$/, ''));
+
+type Coverage = { readonly hashed: ReadonlySet<string>; readonly inSuite: ReadonlySet<string> };
+
+async function readCoverage(suite: CustomSuite | undefined): Promise<Coverage> {
+  const suiteFiles = suite ? await readSuiteFiles(suite) : new Map<string, Buffer>();
+  const inSuite = [...suiteFiles.keys()].map((file) => path.resolve(suite?.folder ?? '', file));
+  const inCourse = [...listFilesAtStart(), ...readCourseImports(suiteFiles).keys()].map(toFile);
+  return { hashed: new Set([...inSuite, ...inCourse]), inSuite: new Set(inSuite) };
+}
+
+/** Returns an import or a global through which a file can take untracked data. */
+function findOutsideUse(
+  file: string,
+  { imports }: Metafile['inputs'][string],
+  { hashed, inSuite }: Coverage,
+): string | undefined {
+  // esbuild lists its own helpers under names such as `<runtime>`.
+  const untracked = imports.find(({ path: target, external }) =>
+    external ? !SAFE_IMPORT.test(target) && !target.startsWith('<') : !hashed.has(toFile(target)),
+  );
+  if (untracked) return untracked.original ?? untracked.path;
+  if (!isCode(file) || !fs.existsSync(file)) return undefined;
+
+  // A suite's version includes the environment variables that its own files read.
+  const hashesEnv = inSuite.has(file) && !file.split(path.sep).includes('node_modules');
+  return listOutsideGlobals(file, fs.readFileSync(file, 'utf8')).find(
+    (name) => !SAFE_GLOBAL.test(name) && !(hashesEnv && name === 'process.env'),
+  );
+}
+
+/** Returns a file that can take outside data when these labs are graded, if there is one. */
+export async function findUntrackedCode(
+  labs: readonly Lab[],
+  suite?: CustomSuite,
+): Promise<UntrackedCode | undefined> {
+  const coverage = await readCoverage(suite);
+  const showPath = (file: string): string =>
+    path
+      .relative(suite && coverage.inSuite.has(file) ? suite.folder : ROOT, file)
+      .replaceAll(path.sep, '/');
+
+  let metafile: Metafile;
+  try {
+    ({ metafile } = await bundle(listEntryPoints(labs, suite)));
+  } catch (error) {
+    const location = (error as Partial<BuildFailure>).errors?.[0]?.location;
+    if (!location) throw error;
+    return { file: showPath(toFile(location.file)), name: "an import that can't be followed" };
+  }
+
+  for (const [input, details] of Object.entries(metafile.inputs)) {
+    // A file that isn't hashed is reported with the file that imports it.
+    const file = toFile(input);
+    const name = coverage.hashed.has(file) && findOutsideUse(file, details, coverage);
+    if (name) return { file: showPath(file), name };
   }
   return undefined;
-}
-
-/** A trusted reader counts too if a lab, the suite or the core imports it. */
-function searchCourse(folders: readonly string[], suiteCode: Code): UntrackedCode | undefined {
-  const files = listFilesAtStart().filter((file) => !FOR_REAL_MACHINES.test(file));
-  const code = readCode(
-    files.filter((file) => CORE.test(file) || folders.includes(findLabFolder(file) ?? '')),
-  );
-  const skipped = new Set([...ENTRY_POINTS, ...listStudentFiles(LABS)]);
-  const imported = findUsedFiles(
-    [...code, ...suiteCode],
-    (file) => !skipped.has(file),
-    removeTypeImports,
-  );
-  const shared = readCode(files.filter((file) => !CORE.test(file) && !findLabFolder(file))).filter(
-    ([file, text]) => !isTrustedReader(file, text),
-  );
-  return findUse([...code, ...readCode([...imported]), ...shared], (file, text) => [
-    ...listOutsideUses(text),
-    ...listEscapingImports(file, text),
-  ]);
-}
-
-/** A suite's version covers the packages among its files, and the variables in its own code. */
-function searchSuite(suite: SuiteFiles): UntrackedCode | undefined {
-  const files = [...suite.keys()];
-  const isAmongFiles = (name: string): boolean =>
-    files.some((file) => file.includes(`node_modules/${toPackageName(name)}/`));
-  return findUse(
-    files.filter(isCode).map((file) => [file, String(suite.get(file))]),
-    (file, text) =>
-      listOutsideUses(text).filter((name) =>
-        name === 'process.env' ? file.includes('node_modules/') : !isAmongFiles(name),
-      ),
-  );
-}
-
-/** The search is slow. Like `readVersions`, assume that the course is fixed for this process. */
-const found = new Map<string, UntrackedCode | undefined>();
-
-/**
- * Returns a file that takes outside data when these labs are graded, if there is one.
- * @param isSuiteReported whether the suite's own check has already reported an untracked input
- */
-export function findUntrackedCode(
-  labs: readonly Lab[],
-  suite: SuiteFiles = new Map(),
-  isSuiteReported = false,
-): UntrackedCode | undefined {
-  const folders = labs.flatMap((lab) => [lab, ...lab.lower]).map(({ folder }) => folder);
-  const suiteCode = listSuiteCode(suite);
-  const key = JSON.stringify([folders, suiteCode]);
-  if (!found.has(key)) found.set(key, searchCourse(folders, suiteCode));
-  return found.get(key) ?? (isSuiteReported ? undefined : searchSuite(suite));
 }

@@ -143,19 +143,17 @@ class UseFinder {
  * Finds the files that some code uses, directly or through the files that are found.
  * @param code the text of each file to start from, by its path in the course
  * @param isWanted whether to include a file, and search it in turn
- * @param prepare removes the parts of a file's code that shouldn't be searched
  */
 export function findUsedFiles(
   code: Iterable<readonly [file: string, text: string]>,
   isWanted: (file: string, user: string) => boolean,
-  prepare = (text: string): string => text,
 ): Set<string> {
   const finder = new UseFinder();
   const texts = new Map(code);
   const used = new Set<string>();
   // Iteration also visits the files that are added along the way.
   for (const [user, text] of texts)
-    for (const file of finder.listUses(user, prepare(text))) {
+    for (const file of finder.listUses(user, text)) {
       if (texts.has(file) || used.has(file) || !isWanted(file, user)) continue;
       used.add(file);
       if (isCode(file)) texts.set(file, fs.readFileSync(path.join(ROOT, file), 'utf8'));

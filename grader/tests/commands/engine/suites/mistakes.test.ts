@@ -162,6 +162,11 @@ test('if a suite has an unseeded input, only results that repeat count', async (
   expect(verdicts).toEqual(['suite broken', 'suite broken', 'suite broken', 'fail', 'pass']);
 });
 
+test('a variable named process is no outside input', () => {
+  const source = 'for (const process of all) { const first = process[0]; use(process.env); }';
+  expect(scanForInputs('lab.ts', source)).toEqual([]);
+});
+
 test.each([
   ['a.ts', 'const n = process.env.PATH;', 'process.env.PATH', true],
   ['a.ts', "if (process.env.NOT_SET) log('no Math.random');", 'process.env.NOT_SET', false],
