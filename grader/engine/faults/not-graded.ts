@@ -12,7 +12,8 @@ const CAUSES: readonly (readonly [Cause, string])[] = [
   ['suite', 'could not be judged, because the suite has an error. Please tell your instructor.'],
   [
     'scenario',
-    'could not be run. That is not your fault: please report it to the maintainers of the course.',
+    "could not be run, because of an error in the tests or the grader. If you didn't write the " +
+      'tests, please report it to your instructor or to the maintainers of the course.',
   ],
 ];
 

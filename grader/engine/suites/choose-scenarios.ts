@@ -48,7 +48,9 @@ export function chooseScenarios(
       (ids?.includes(entry.id) ?? true),
   );
   if (chosen.length === 0) {
-    const name = `${lab.id}${part?.id.toLowerCase()}`;
+    const name = `${lab.id}${part?.id.toLowerCase() ?? ''}`;
+    if (!ids && step === undefined)
+      throw new UsageError(`${name} has no scenarios. List them under scenarios in lab.ts.`);
     throw new UsageError(
       ids
         ? `${ids.join(', ')} isn't in the selected lab, part or step.`

@@ -62,6 +62,10 @@ const keepPreconditions =
       ? earlier.filter((other) => other.do === 'invoke' && other.node === action.node)
       : [];
 
+const RULE_FIELDS = `id sentence from note question cites withoutCrash watch specification deadline
+  onRequest isEfficiencyRule needsFinalCheck explainsVacuous needsWholeRun needsAllCalls judgesSpeed
+  isRootCause`.split(/\s+/);
+
 /** @throws TypeError that names the field */
 function assertValidRules(rules: readonly LabRule[]): void {
   if (!Array.isArray(rules as unknown)) throw new TypeError('rules: expected a list');
@@ -71,6 +75,9 @@ function assertValidRules(rules: readonly LabRule[]): void {
         throw new TypeError(`rules[${i}].${field}: expected a string`);
     if (typeof rule.watch !== 'function')
       throw new TypeError(`rules[${i}].watch: expected a function`);
+    const unknown = Object.keys(rule).find((field) => !RULE_FIELDS.includes(field));
+    if (unknown !== undefined)
+      throw new TypeError(`rules[${i}].${unknown}: there is no such field`);
     if (rule.id === NO_THROW || rules.findIndex(({ id }) => id === rule.id) < i)
       throw new TypeError(`rules[${i}].id: there is already a rule ${rule.id}. Give it another id`);
   }
@@ -87,7 +94,7 @@ export function defineKit<Methods extends object = AnyMethods>(
   const { rules = [], ...others } = options;
   const [unknownField] = Object.keys(others);
   if (unknownField !== undefined)
-    throw new TypeError(`${unknownField}: unknown field. defineKit takes only rules`);
+    throw new TypeError(`${unknownField}: there is no such field. defineKit takes only rules`);
   assertValidRules(rules);
 
   const specifications = rules.flatMap(({ specification }) => specification ?? []);

@@ -290,7 +290,8 @@ test('a custom rule reports under its own ID', async () => {
 });
 
 test.each([
-  [{ rule: [] }, 'rule: unknown field'],
+  [{ rule: [] }, 'rule: there is no such field'],
+  [{ rules: [checkDeadline(1, { method: [] })] }, 'rules[0].method: there is no such field'],
   [{ rules: [checkDeadline] }, 'rules[0].id'],
   [{ rules: [checkDeadline(1), checkDeadline(2)] }, 'rules[1].id: there is already a rule'],
 ])('defineKit rejects %j', (options, message) => {
