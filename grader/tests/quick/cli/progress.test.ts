@@ -80,3 +80,14 @@ test("a lab with outdated passes isn't shown as done", () => {
   const old = labs.map(({ lab }) => passAll(lab, 'A1'));
   expect(progressLines(old, undefined, style).join('\n')).not.toMatch(/done|complete/);
 });
+
+test.each([
+  ['2-3', [2, 3]],
+  ['2 to 3 hours', [2, 3]],
+  ['about 1.5', [1.5, 1.5]],
+  ['', [0, 0]],
+])('hours can be written as "%s"', (hours, expected) => {
+  const part = { hours, steps: [{}] };
+  const status = { requiredParts: [part], steps: [{ part, state: 'incomplete' }] };
+  expect(hoursLeft([status])).toEqual(expected.map(Math.round));
+});

@@ -125,3 +125,10 @@ test("a failure after a todo waits, unless it's an exception or its step is writ
   expect(listSteps('no-throw')).toEqual(['A2']);
   expect(listSteps('elects-a-leader', createRow('A2', 'pass'))).toEqual(['A2']);
 });
+
+test('a hint with one level ends where it is closed', () => {
+  const readme = '<details><summary><b>A1</b> Why?</summary>\n\nBecause.\n\n</details>\n\n## Next';
+  expect(readStepHints(readme, 'A1')).toEqual([
+    { title: 'A question', paragraphs: ['Why?', 'Because.'] },
+  ]);
+});

@@ -25,3 +25,10 @@ test('a vacuous result says what happened, what was needed, and what to do', asy
   expect(explain(10, {})).toMatch(/^10 runs finished, and none broke a rule\. But this scenario/);
   expect(explain(1, {})).toMatch(/^This run broke no rule\..* did not happen here\./);
 });
+
+test('a scenario that ran no seed never passes', async () => {
+  const [entry] = await readSuite(findLab('lab1'));
+  const result = { ran: 0, passed: 0, failures: [], witnessed: [] };
+  const row = judgeScenario(entry, [], false, { kind: 'result', result }, () => []);
+  expect(row).toMatchObject({ verdict: 'broken', score: 0 });
+});

@@ -77,10 +77,21 @@ const USED = {
 const UNLINKED_NAMES = ['draft.md', 'draft.json', 'grades.csv', 'quiz.txt'];
 const UNLINKED = [
   'labs/lab1-rpc/marking.csv',
+  'labs/lab1-rpc/our-answer.ts',
+  'labs/lab1-rpc/ta-client.ts',
+  'labs/lab1-rpc/old-demo.ts',
   'notes/answers.ts',
   'grader/make-exam.ts',
   'notes/32-hidden.md',
 ];
+
+const PLAY = 'labs/lab1-rpc/play.ts';
+/** The assignment links to the first, which imports the second. A play imports the third. */
+const LAB_CODE = {
+  'labs/lab1-rpc/example.ts': "import './example-words.ts';\n",
+  'labs/lab1-rpc/example-words.ts': 'export const words = 1;\n',
+  'labs/lab1-rpc/demo-words.ts': 'export const words = 2;\n',
+};
 
 const top = createSharedFolder('linked-files-');
 const handout = new Folder(path.join(top, 'handout'));
@@ -116,6 +127,8 @@ function addUnlinkedFiles(): void {
     for (const name of UNLINKED_NAMES) course.write({ [`${folder}/${name}`]: SECRET });
   for (const file of UNLINKED) course.write({ [file]: SECRET });
   append(course, PAGE, '\nWe mark with `marking.csv`.\n');
+  append(course, PAGE, '\n<!-- [Later](our-answer.ts) -->\n\nWe will discuss `ta-client.ts`.\n');
+  append(course, PLAY, "// import './old-demo.ts';\n");
   append(course, 'notes/draft.md', '\n[Answers](answers.ts)\n');
   append(course, 'docs/instructors/exam-answers.md', '\n[The key](quiz.txt)\n');
   const order = course.read('notes/README.md');
@@ -132,6 +145,9 @@ beforeAll(async () => {
     writeFiles(course.top, { [file]: createBytes(file) });
   for (const file of PRIVATE) append(course, file, SECRET);
   writeFiles(course.top, { ...LOOKALIKES, ...CHAIN, ...USED, [USER]: USING });
+  course.write(LAB_CODE);
+  append(course, PAGE, '\n[An example](example.ts)\n');
+  append(course, PLAY, "import './demo-words.ts';\n");
   append(course, CLIENT, `import './helper.ts';\n${SECRET}`);
   append(course, PAGE, formatLinks('../..', [...ATTACHMENTS, 'labs/lab1-rpc/helper.ts']));
   append(course, PAGE, formatLinks('../..', [...Object.keys(LOOKALIKES), 'docs/syllabus.md']));
@@ -233,6 +249,12 @@ test.each(BAD_NAMES)('init leaves out %s, which update would reject, and says so
 
 test.each(['workspace', 'handout'])('a %s has nothing private or unlinked', (name) => {
   expect(findSecrets(handedOut[name])).toEqual([]);
+});
+
+test('init names every file that it includes, with the code that is linked or imported', () => {
+  for (const file of [...ATTACHMENTS, ...Object.keys({ ...USED, ...LAB_CODE })])
+    expect(printed).toContain(`\n  ${file}\n`);
+  for (const [file, text] of Object.entries(LAB_CODE)) expect(handout.read(file)).toBe(text);
 });
 
 test('init says briefly what it included and what it left out', () => {
