@@ -142,9 +142,8 @@ const findRepeated = (ids: readonly string[]): string | undefined =>
 
 /** Finds a mistake that the schema can't see, because it involves several fields or labs. */
 function findConflict(lab: ParsedManifest, earlier: readonly Lab[]): string | undefined {
-  const { id, folder, parts } = lab;
+  const { id, parts } = lab;
   if (earlier.some((other) => other.id === id)) return `id: there is already a ${id}`;
-  if (!folder.startsWith(id)) return `folder: expected a name that starts with ${id}-`;
   const part = findRepeated(parts.map((other) => other.id));
   if (part !== undefined) return `parts: there are two parts ${part}`;
   const scenario = findRepeated(parts.flatMap(({ scenarios }) => scenarios));

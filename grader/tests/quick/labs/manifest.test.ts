@@ -32,7 +32,6 @@ test.each([
   [{ seeds: { story: 0 } }, 'seeds.story: Too small'],
   [{ id: 'lab10' }, 'id: expected lab and one digit'],
   [{ id: 'lab1' }, 'id: there is already a lab1'],
-  [{ id: 'lab9' }, 'folder: expected a name that starts with lab9-'],
   [{ parts: [{ ...PART, steps: 'one' }] }, 'parts[0].steps: expected up to nine titles'],
   [{ parts: [PART, PART] }, 'parts: there are two parts A'],
   [{ parts: [PART, { ...PART, id: 'B' }] }, 'scenarios: 8a-one is listed twice'],
