@@ -64,7 +64,7 @@ export const Part = WrittenPart.transform(({ hours, steps, ...part }) => {
 });
 
 const Manifest = z.strictObject({
-  id: z.string().regex(/^lab\d$/, 'expected lab and one digit, such as lab8'),
+  id: z.string().regex(/^lab\d$/, 'expected lab and one digit'),
   folder: z.string(),
   /**
    * A warning for later labs that build on this one, about behavior that is legal but surprising.

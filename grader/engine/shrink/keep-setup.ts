@@ -23,7 +23,7 @@ export function createSetupCheck(
   };
 }
 
-/** Returns a function that tells whether a script has every call that `original` makes by its end. */
+/** Returns a function that tells whether a script still has every call up to its own end. */
 export function createCallCheck(original: Script): (candidate: Script) => boolean {
   const calls = original.steps.filter(({ action }) => action.do === 'invoke');
   return ({ steps, until = Infinity }) => {

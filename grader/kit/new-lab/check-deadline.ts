@@ -14,7 +14,7 @@ export type DeadlineOptions = Partial<RuleText> & {
   readonly maxDown?: number;
 };
 
-/** A message that takes longer counts as a fault. No event tells us that the scenario delayed it. */
+/** A message that takes longer counts as a fault, since no event says that it was delayed. */
 const SLOW_MESSAGE: Millis = 100;
 /** Less than the simulator's resolution, to make up for rounding. */
 const EPSILON: Millis = 0.0005;
@@ -126,8 +126,11 @@ class DeadlineMonitor implements Monitor {
     const call = describeCall(method, args);
     const faults =
       since > 0 ? `there has been no fault since ${formatMs(since)}` : 'there was no fault';
-    const text = `${call} on ${node} didn't return within ${formatLimit(this.#limit)}, although ${faults}.`;
-    this.#context.report(node, text, [cite(asked, `a client calls ${call}`)]);
+    const limit = formatLimit(this.#limit);
+    const text = `${call} on ${node} didn't return within ${limit}, although ${faults}.`;
+    // Show the call's own code first. The node's latest work may be an unrelated background task.
+    const row = { ...cite(asked, `a client calls ${call}`), isFocus: true } as const;
+    this.#context.report(node, text, [row]);
   }
 }
 
