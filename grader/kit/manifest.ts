@@ -56,11 +56,8 @@ const WrittenPart = z.strictObject({
 export const Part = WrittenPart.transform(({ hours, steps, ...part }) => {
   const written = steps ?? [part.title];
   const hasTitles = written.every((step) => typeof step === 'string');
-  return {
-    ...part,
-    hours: String(hours),
-    steps: hasTitles ? createSteps(part.id, ...written) : (written as Step[]),
-  };
+  const numbered: Step[] = hasTitles ? createSteps(part.id, ...written) : (written as Step[]);
+  return { ...part, hours: String(hours), steps: numbered };
 });
 
 const Manifest = z.strictObject({

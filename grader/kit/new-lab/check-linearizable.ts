@@ -1,6 +1,6 @@
 import type { EventOf, Plain, Verdict } from '#harness';
 import { citeCall, describeCall, quote, type RecordedCall } from '../calls/call-history.ts';
-import type { Monitor } from '../monitor.ts';
+import type { Evidence, Monitor } from '../monitor.ts';
 import { joinNames, toText } from '../values.ts';
 import type { LabRule, RuleContext, RuleText } from './define-rule.ts';
 import { Specification, type CallModel, type SpecificationOptions } from './specification.ts';
@@ -12,7 +12,10 @@ const SHORT_HISTORY = 100;
 /** How many calls a report's sentence names. Its proof has the others too. */
 const MAX_NAMED = 3;
 
-export const describeResult = ({ value, isVoid }: EventOf<'return'>): string => {
+/** A result that is wrong in any order gets this many of the latest other calls as context. */
+const MAX_CONTEXT = 3;
+
+const describeResult = ({ value, isVoid }: EventOf<'return'>): string => {
   if (isVoid) return 'done';
   return typeof value === 'string' ? quote(value) : toText(value);
 };
@@ -21,8 +24,24 @@ const describeReturn = ({ node, method, args }: EventOf<'invoke'>, answered: Eve
   `${describeCall(method, args)} on ${node} returns` +
   (answered.isVoid ? '' : ` ${describeResult(answered)}`);
 
+/** Says what the model held, and which calls led there. A lone wrong result shows neither. */
+function explainLoneCall(
+  specification: Specification,
+  calls: readonly RecordedCall[],
+  wrong: RecordedCall,
+): { text: string; proof: Evidence[] } {
+  const others = calls.filter((call) => call !== wrong && call.begin < wrong.end);
+  const state = specification.findState(others);
+  const latest = others.filter(({ asked }) => !specification.isRead(asked)).slice(-MAX_CONTEXT);
+  return {
+    text: state === undefined ? '' : ` After the other calls, the state could be ${toText(state)}.`,
+    proof: latest.flatMap((call) => citeCall(call, describeResult).slice(-1)),
+  };
+}
+
 function reportViolation(
   { report }: RuleContext,
+  specification: Specification,
   calls: readonly RecordedCall[],
   { core, blind }: Verdict & { status: 'no' },
 ): void {
@@ -37,11 +56,10 @@ function reportViolation(
   const others = involved.length > named.length ? ', given the other calls' : '';
   const text = `There is no valid order of the calls in which ${joinNames(results)}${others}.`;
   const proof = involved.flatMap((call) => citeCall(call, describeResult));
-  report(
-    named.at(-1)?.asked.node ?? '',
-    text,
-    proof.toSorted((a, b) => a.at - b.at),
-  );
+  const [first, second] = involved;
+  const extra = first && !second ? explainLoneCall(specification, calls, first) : undefined;
+  const rows = [...(extra?.proof ?? []), ...proof].toSorted((a, b) => a.at - b.at);
+  report(named.at(-1)?.asked.node ?? '', text + (extra?.text ?? ''), rows);
 }
 
 function watchCalls(context: RuleContext, specification: Specification): Monitor {
@@ -52,7 +70,7 @@ function watchCalls(context: RuleContext, specification: Specification): Monitor
   function check(calls: readonly RecordedCall[]): void {
     if (calls.length > SHORT_HISTORY) checkedLengths.set(calls[0], calls.length);
     const verdict = specification.check(calls);
-    if (verdict.status === 'no') reportViolation(context, calls, verdict);
+    if (verdict.status === 'no') reportViolation(context, specification, calls, verdict);
     if (verdict.status === 'unknown')
       throw new Error(
         `checkLinearizable gave up on ${calls.length} calls. Make fewer calls at once, or split ` +

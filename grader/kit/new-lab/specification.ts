@@ -65,6 +65,22 @@ export class Specification {
     return this.#search(calls.map((call) => this.#toOperation(call)));
   }
 
+  /** Returns the state after some valid order of these calls, if there is one. */
+  findState(calls: readonly RecordedCall[]): Plain | undefined {
+    const operations = calls.map((call) => this.#toOperation(call));
+    const verdict = this.#search(operations);
+    if (verdict.status !== 'yes') return undefined;
+    let state: Plain | undefined = this.#model.initial;
+    for (const { input, output } of verdict.order.flatMap((i) => operations[i] ?? []))
+      if (state !== undefined) state = this.#model.step(state, input, output);
+    return state;
+  }
+
+  /** Whether the model says that a call never changes the state. */
+  isRead(call: Call): boolean {
+    return this.#model.isRead?.(toCall(call)) ?? false;
+  }
+
   /**
    * Whether the model may have kept a call from taking effect at some moment after the event with
    * the sequence number `since`, for example because a lock was held.

@@ -198,6 +198,15 @@ describe('checkLinearizable', () => {
     );
   });
 
+  test('a result that is wrong in any order comes with the earlier calls and the state', async () => {
+    const step = (count, { method }, result) =>
+      method === 'acquire' || result === undefined ? count + 1 : undefined;
+    const rules = [checkLinearizable({ initial: 0, step })];
+    const { violation } = (await play((story) => holdLock(story, 'c1'), undefined, rules)).outcome;
+    expect(violation.text).toMatch(/After the other calls, the state could be 1\.$/);
+    expect(violation.proof.map(({ text }) => text)).toContain('acquire() → done');
+  });
+
   test("doesn't shrink to a release without its acquire", async () => {
     const run = (story) => holdLock(story, 'c1').then(() => contend(story));
     const { calls, ...verdicts } = await shrink(run, 'grants twice');
