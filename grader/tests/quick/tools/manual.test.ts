@@ -38,5 +38,13 @@ test('every scenario, part and step that the manual names exists', () => {
   const named = text.join('\n').match(/\b\d[a-e]-[a-z][a-z-]+|\blab\d[a-e]\d?\b/g);
   const unknown = new Set(named.filter((name) => !known.includes(name)));
   // The reader creates these scenarios while following a guide.
-  expect([...unknown].toSorted()).toEqual(['1a-your-words', '7b-strangers', '7b-two-calls']);
+  expect([...unknown].toSorted()).toEqual([
+    '1a-your-words',
+    '7b-strangers',
+    '7b-two-calls',
+    '8a-lossy',
+    '8a-lost-reply',
+    '8a-restart',
+    '8a-votes',
+  ]);
 });
