@@ -198,7 +198,7 @@ describe('checkLinearizable', () => {
     );
   });
 
-  test('a result that is wrong in any order comes with the earlier calls and the state', async () => {
+  test('a lone wrong result comes with the earlier calls and the state', async () => {
     const step = (count, { method }, result) =>
       method === 'acquire' || result === undefined ? count + 1 : undefined;
     const rules = [checkLinearizable({ initial: 0, step })];
