@@ -28,7 +28,6 @@ beforeAll(() => {
 
 test.each([
   ['grade lab8', 'Not started'],
-  ['grade lab8 --solution', 'Two-phase commit: 100/100'],
   ['check mutants', '✓ mutants'],
   ['check scenarios', '✓ scenarios'],
   ['check rules', '✓ rules'],
@@ -49,7 +48,8 @@ test('it type-checks', () => {
   expect(checked).toMatchObject({ status: 0, stdout: '' });
 });
 
-test('the skeleton earns nothing', () => {
+test('the solution earns everything, and the skeleton nothing', { tags: ['gate'] }, () => {
+  expect(type(course, 'grade', 'lab8', '--solution').out).toContain('Two-phase commit: 100/100');
   const { code, out } = type(course, 'grade', 'lab8', '--json');
   expect([code, /"score": ?(\d+)/.exec(out)?.[1]]).toEqual([1, '0']);
 });
