@@ -1,10 +1,14 @@
+/** In CI on Linux, `.ci/install-tools` has installed every tool. See vitest.config.ts. */
+export const ARE_TOOLS_REQUIRED =
+  Boolean(process.env['REQUIRES_TOOLS']) && process.platform === 'linux';
+
 /**
  * Warns that tests were skipped because a tool is missing. The test summary would only show how
  * many were skipped, not why.
- * @throws in CI on Linux, where `.ci/install-tools` should have installed every tool
+ * @throws if tools are required
  */
 export function reportMissingTool(tests: string, why: string): void {
-  if (process.env['CI'] && process.platform === 'linux')
+  if (ARE_TOOLS_REQUIRED)
     throw new Error(`${tests} cannot run, and CI must not skip them: ${why}.`);
   console.warn(`${tests} are skipped: ${why}.`);
 }

@@ -1,17 +1,11 @@
 /** Follows a student whose store runs on their own Raft. The tests run in order. */
 import fs from 'node:fs';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { CI_VARIABLES } from '../../../engine/base/ci-variables.ts';
+import { expect, test } from 'vitest';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 import { readExtensibleProgram, type ProgramEdit } from '../../support/extensible-program.ts';
 
 const course = new Course().shorten().useOneHost().skipTypeCheck();
-
-beforeAll(() => {
-  for (const name of CI_VARIABLES) vi.stubEnv(name, '');
-});
-afterAll(() => vi.unstubAllEnvs());
 
 function write(...edits: ProgramEdit[]): void {
   for (const [id, files] of Object.entries(readExtensibleProgram(...edits)))

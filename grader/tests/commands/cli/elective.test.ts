@@ -35,7 +35,6 @@ test("a started elective is listed and suggested, but doesn't change the total",
   course.change(manifest, /scenarios: \['6d-few-bytes'[^\]]*\]/, "scenarios: ['6d-few-bytes']");
   course.change(manifest, "'6e-fast'", '');
   course.change(`${LAB}/gossip.ts`, 'token === null ||', 'true ||');
-  // This is a practice run even in CI, where `run` would make an official one.
   const { stdout: all } = await typeCommand(course.folder, 'grade --jobs 1');
   expect(all).toMatch(/^Lab 6 .* A ✓ {2}B ✓ {2}C 0\//m);
   expect(all).toMatch(new RegExp(`^Total +0/${TOTAL} +\\+\\d+/\\d+ elective$`, 'm'));

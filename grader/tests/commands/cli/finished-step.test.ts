@@ -1,7 +1,6 @@
 /** Follows a student from a finished step into the next. The tests run in order. */
 import fs from 'node:fs';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { CI_VARIABLES } from '../../../engine/base/ci-variables.ts';
+import { beforeAll, expect, test } from 'vitest';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
 const course = new Course().shorten().useOneHost().skipTypeCheck();
@@ -9,11 +8,9 @@ const CLIENT = 'labs/lab1-rpc/client.ts';
 const readReport = () => JSON.parse(course.read('.grades/lab1.json'));
 
 beforeAll(async () => {
-  for (const name of CI_VARIABLES) vi.stubEnv(name, '');
   await course.run(['reset', 'lab1a1', '--answer', '--yes']);
   fs.rmSync(course.path('.grades'), { recursive: true });
 });
-afterAll(() => void vi.unstubAllEnvs());
 
 test('without saved results, progress says that grading restores them', async () => {
   const { out } = await course.run(['progress']);

@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { CI_VARIABLES } from '../../../engine/base/ci-variables.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
@@ -61,7 +60,7 @@ const SHOW_PROCESSES = `--import=data:text/javascript,${encodeURIComponent(`
 const RUNS_CODE = /^STARTS .*(host|vitest)\.mjs/m;
 
 test("a second look's findings come from the cache until their code changes", async () => {
-  for (const name of [...CI_VARIABLES, 'SECOND_LOOK']) vi.stubEnv(name, '');
+  vi.stubEnv('SECOND_LOOK', '');
   // Only an unscored scenario can notice that this client never retries.
   const manifest = 'grader/labs/lab1-rpc/lab.ts';
   const lists = "scenarios: ['1a-first-call'], unscored: ['1a-lost-datagrams'],";

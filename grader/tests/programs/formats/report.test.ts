@@ -101,7 +101,7 @@ test("the first failure shown belongs to the student's current step", async () =
 test("a violation detected long after its proof shows the proof's events", async () => {
   const result = await broken('a11-no-jitter', '1a-herd');
   const kit = await loadKit('lab1');
-  const short = failureSections(result, kit, plain(100), false).join('\n');
+  const short = failureSections(result, kit, plain(100), false, 'short').join('\n');
   expect(short, 'a long timeline is left to the replay').not.toContain('!!');
   const text = failureSections(result, kit, plain(100), false, 'whole').join('\n');
   expect(text.match(/^! .* request deposit/gm)).toHaveLength(2);
@@ -137,7 +137,7 @@ test("the part's other broken rules are listed once, but not other parts'", asyn
     breaking('1b-four', 'B2', 'at-most-once'),
   ];
   const kit = await loadKit('lab1');
-  const listOthers = (detail?: 'whole'): string[] =>
+  const listOthers = (detail = 'explained'): string[] =>
     failureSections({ ...result, rows }, kit, plain(100), false, detail).filter((line) =>
       line.includes('Also failing'),
     );

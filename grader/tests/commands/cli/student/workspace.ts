@@ -4,7 +4,6 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { unpackTar } from 'modern-tar/fs';
 import { runCommand } from '../../../../cli/main.ts';
-import { CI_VARIABLES } from '../../../../engine/base/ci-variables.ts';
 import { editFile } from '../../../../tools/edit-source.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 import { collectOutput } from '../../../support/cli/bad-input/course.ts';
@@ -38,7 +37,6 @@ export async function runAsStudent(
   const env = {
     ...process.env,
     ...WITHOUT_CERTIFICATES,
-    ...Object.fromEntries(CI_VARIABLES.map((name) => [name, ''])),
     INIT_CWD: folder.top,
     XDG_CACHE_HOME: folder.path('../cache'),
     NO_COLOR: '1',

@@ -64,7 +64,6 @@ test('grade, replay, hint and progress use the suite', async () => {
   student.write(corrupting(777_777));
   const first = run('grade lab1a');
   expect(first).toEqual(ending(1, `0/10 +large[^]*RPC: ${partA - 10}/${partA}`));
-  // This remark comes first in the full report that CI gets, and last in a practice report.
   expect(first.out).toContain('has more tests: npm run grade lab1 -- --suites suites/extra');
   expect(run('replay large')).toEqual(ending(1, /✗ nothing-invented/));
   expect(run('hint large').out).toContain('about nothing-invented, step A1');

@@ -2,7 +2,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { exitCode } from '../../../../cli/commands/grade/exit-code.ts';
 import { readGradeRequest } from '../../../../cli/commands/grade/grade-request.ts';
-import { CI_VARIABLES } from '../../../../engine/base/ci-variables.ts';
 import { explainNotGraded } from '../../../../engine/faults/not-graded.ts';
 import { finishGrade, gradeSubmission } from '../../../../engine/grading/grade-submission.ts';
 import { listHashUpdates } from '../../../../engine/grading/pass-history.ts';
@@ -95,7 +94,6 @@ test('hangs in a challenge change neither the total nor the exit code', async ()
 
 test('only a practice run stops at hangs', () => {
   onTestFinished(() => void vi.unstubAllEnvs());
-  for (const name of CI_VARIABLES) vi.stubEnv(name, '');
   const assignment = { target: { lab }, settings: {}, hasDefaultTests: true };
   const stops = (flag) =>
     readGradeRequest(assignment, { [flag]: true }, { remarks: [] }).options.stopsAtHangs;

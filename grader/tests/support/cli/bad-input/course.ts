@@ -1,7 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { CI_VARIABLES } from '../../../../engine/base/ci-variables.ts';
 import { ROOT } from '../../../../engine/paths.ts';
 import { linkPackages } from '../../link-packages.ts';
 import { skipTypeCheck, useOneHost, WITHOUT_CERTIFICATES } from '../../quick-start.ts';
@@ -83,9 +82,7 @@ export class Course {
 
   /** Starts Node as a terminal would. */
   node(args: readonly string[]): ChildProcess {
-    // In CI, every grade would be official, and have a different report.
-    const notCi = Object.fromEntries(CI_VARIABLES.map((name) => [name, '']));
-    const env = { ...process.env, ...notCi, ...WITHOUT_CERTIFICATES };
+    const env = { ...process.env, ...WITHOUT_CERTIFICATES };
     return spawn(process.execPath, [...args], {
       cwd: this.folder,
       // npm sets INIT_CWD to the folder that the command was run from.
