@@ -1,5 +1,6 @@
 import type { SourceLocation } from '../loader/stack-mapper.ts';
 import type { ReadLabFile } from '../programs/submission.ts';
+import { isTodoOf } from '../programs/count-todos.ts';
 import type { GradedScenario } from './score.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
@@ -19,7 +20,7 @@ type Todo = Omit<SourceLocation, 'file'> & { readonly above: string };
 export function findTodos(text: string, step: string): Todo[] {
   const lines = text.split(/\r?\n/);
   return lines.flatMap((line, index) => {
-    if (!/^[^/]*\btodo\(/.test(line) || !line.includes(`'${step}'`)) return [];
+    if (!isTodoOf(line, step)) return [];
     const start = lines.slice(0, index + 1).findLastIndex(findDeclaredName);
     const above = lines.slice(start + 1, index).join('\n');
     const name = findDeclaredName(lines[start] ?? '') ?? '';

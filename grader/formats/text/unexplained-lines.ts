@@ -36,9 +36,22 @@ export function describeStepSoFar(step: string, rows: readonly ResultSummary[]):
   return `${opening}, and the first failure is in ${name}${ending}`;
 }
 
+/** Says how to get the explanation of a failure, in case the step only seems to be unwritten. */
+export function offerExplanation(
+  labId: string,
+  step: string,
+  rows: readonly ResultSummary[],
+): string[] {
+  if (!rows.some((row) => hasFailed(row) && row.steps.includes(step))) return [];
+  const command = `npm run grade ${labId}${step.toLowerCase()}`;
+  return [
+    `If you have already written ${step}, grading that step explains the failure: ${command}`,
+  ];
+}
+
 export function unexplainedLines({ result, cards }: FinishedGrade, style: TerminalStyle): string[] {
   if (!cards) return [];
-  const { rows, parts, omitted, unstartedStep } = result;
+  const { lab, rows, parts, omitted, unstartedStep } = result;
   const unimplemented = listUnimplementedParts(parts);
   const failed = rows.filter((row) => hasFailed(row) && row.verdict !== 'broken');
   const unexplained = omitted?.rows ?? failed.filter(({ part }) => unimplemented.has(part));
@@ -49,7 +62,9 @@ export function unexplainedLines({ result, cards }: FinishedGrade, style: Termin
   );
   const others = new Set(unexplained.flatMap(({ steps }) => steps).filter((id) => id !== step));
   return [
-    ...(step === undefined ? [] : [describeStepSoFar(step, summaries)]),
+    ...(step === undefined
+      ? []
+      : [describeStepSoFar(step, summaries), ...offerExplanation(lab.id, step, summaries)]),
     ...(others.size > 0
       ? [`Later steps that don't pass yet include ${joinNames([...others].toSorted())}.`]
       : []),

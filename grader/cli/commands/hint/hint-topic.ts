@@ -5,7 +5,7 @@ import { listRemainingRows } from '../../../engine/grading/remaining-rows.ts';
 import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
 import { formatClaimAdvice, type UnclaimedFaults } from '../../../kit/claims.ts';
 import type { Lab } from '../../../labs/index.ts';
-import { describeStepSoFar } from '../../../formats/text/unexplained-lines.ts';
+import { describeStepSoFar, offerExplanation } from '../../../formats/text/unexplained-lines.ts';
 
 type ReportRow = GradeReport['scenarios'][number];
 
@@ -37,13 +37,12 @@ export const describeUnclaimed = (step: string, unclaimed: UnclaimedFaults): str
 export const describeStepCommand = (lab: Lab, step: string): string =>
   `To grade step ${step}: npm run grade ${lab.id}${step.toLowerCase()}`;
 
-/** The hints for a step that may be unstarted open with the same sentence as its report. */
-export const createUnstartedTopic = (lab: Lab, step: string, report: GradeReport): StepTopic => ({
-  opening: [describeStepSoFar(step, report.scenarios), describeStepCommand(lab, step)],
-  lab,
-  step,
-  sourceErrors: report.sourceErrors,
-});
+/** The hints for a step that may be unstarted open with the same sentences as its report. */
+export function createUnstartedTopic(lab: Lab, step: string, report: GradeReport): StepTopic {
+  const { scenarios, sourceErrors } = report;
+  const [command = describeStepCommand(lab, step)] = offerExplanation(lab.id, step, scenarios);
+  return { opening: [describeStepSoFar(step, scenarios), command], lab, step, sourceErrors };
+}
 
 function describeRow(lab: Lab, row: ReportRow, shownStep?: string): HintTopic {
   const { id: scenario, verdict, failure } = row;

@@ -40,7 +40,7 @@ test('tidying up changes nothing, and the hints are about the step', async () =>
   course.write(CLIENT, course.read(CLIENT).replaceAll('clientId', 'myName'));
   expect((await course.run(['grade', 'lab1a'])).out).toContain('✓ Step A1 passes');
   expect((await course.run(['hint'])).out).toMatch(
-    /^So far, step A2 passes 0 of [^]*1a-no-reply[^]*\nHint 1 of \d about step A2/,
+    /^So far, step A2 passes 0 of [^]*1a-no-reply[^]*already written A2[^]*lab1a2\nHint 1 of \d about step A2/,
   );
 });
 
