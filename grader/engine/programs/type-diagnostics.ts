@@ -18,6 +18,25 @@ const isAboutStrictness = (code: number): boolean =>
   (code >= 7005 && code <= 7053 && code !== 7027 && code !== 7030) ||
   [2375, 2379, 2531, 2532, 2533, 2564, 2571, 4114, 18046, 18047, 18048, 18049].includes(code);
 
+/**
+ * Under `noUncheckedIndexedAccess`, `servers[i]` may be undefined. Nearly every program has such
+ * errors, and they rarely explain a failure, so a report checks the program again with this option.
+ */
+export const LENIENT_OPTIONS = { noUncheckedIndexedAccess: false } as const;
+
+/**
+ * Keeps the errors that both checks found. The lenient check isn't enough alone: it rejects
+ * `let next = queue[0]; next = undefined`, which the student's own compiler accepts.
+ */
+export function keepSharedErrors(
+  strict: readonly TypeDiagnostic[],
+  lenient: readonly TypeDiagnostic[],
+): TypeDiagnostic[] {
+  const locate = ({ file, line }: TypeDiagnostic): string => `${file}:${line}`;
+  const places = new Set(strict.map(locate));
+  return lenient.filter((error) => places.has(locate(error)));
+}
+
 function rewordMessage(message: string): string {
   const text = message.replace(COMPILER_HINT, '');
   return PROMISE_AS_VALUE.test(text) ? `${text} Is an await missing?` : text;

@@ -1,6 +1,11 @@
 /** Runs the TypeScript language service in a worker. */
 import ts from 'typescript';
-import { COMPILER_HINT, type TypeDiagnostic } from '../../../engine/programs/type-diagnostics.ts';
+import {
+  COMPILER_HINT,
+  keepSharedErrors,
+  LENIENT_OPTIONS,
+  type TypeDiagnostic,
+} from '../../../engine/programs/type-diagnostics.ts';
 import type { Files } from '../editor-data.ts';
 import type { QueryResults, TypeQuery, Suggestion } from './type-queries.ts';
 
@@ -131,14 +136,20 @@ function findDetails(
   };
 }
 
-const createHandlers = (service: ts.LanguageService): QueryHandlers => ({
+const createHandlers = (
+  service: ts.LanguageService,
+  lenient: ts.LanguageService,
+): QueryHandlers => ({
   problems: (file) =>
     findDiagnostics(service, file).map(({ start = 0, length = 0, messageText }) => ({
       from: start,
       to: start + length,
       message: ts.flattenDiagnosticMessageText(messageText, '\n').replace(COMPILER_HINT, ''),
     })),
-  diagnostics: (file) => checkProgram(service, file),
+  diagnostics(file) {
+    const strict = checkProgram(service, file);
+    return strict.length === 0 ? [] : keepSharedErrors(strict, checkProgram(lenient, file));
+  },
   suggestions: (file, at) =>
     listEntries(service, file, at).map(({ entry: { name, kind, sortText }, module }) => ({
       label: name,
@@ -172,9 +183,9 @@ export function serveTypeQueries(fixed: Files, compilerOptions: object): void {
   const globals = Object.keys(fixed).filter((path) => /^labs\/.*\.d\.ts$/.test(path));
   let [files, roots]: [Files, string[]] = [{}, []];
   const read = (file: string): string | undefined => files[file.slice(1)] ?? fixed[file.slice(1)];
-  const handlers = createHandlers(
+  const createService = (settings: ts.CompilerOptions): ts.LanguageService =>
     ts.createLanguageService({
-      getCompilationSettings: () => options,
+      getCompilationSettings: () => settings,
       getScriptFileNames: () => roots,
       getScriptVersion: (file) => files[file.slice(1)] ?? '',
       getScriptSnapshot(file) {
@@ -186,7 +197,10 @@ export function serveTypeQueries(fixed: Files, compilerOptions: object): void {
       useCaseSensitiveFileNames: () => true,
       fileExists: (file) => read(file) !== undefined,
       readFile: read,
-    }),
+    });
+  const handlers = createHandlers(
+    createService(options),
+    createService({ ...options, ...LENIENT_OPTIONS }),
   );
   addEventListener('message', ({ data, ports: [port] }: MessageEvent<TypeQuery>) => {
     files = data.files;
