@@ -9,7 +9,7 @@ export type InvolvedFunction = {
 };
 
 /** Sorts the helpers that changed some state first, and those without parameters last. */
-export const rankHelper = ({ writes, parameters }: FunctionRun): number =>
+const rankHelper = ({ writes, parameters }: FunctionRun): number =>
   writes.length > 0 ? 0 : parameters.length > 0 ? 1 : 2;
 
 /**

@@ -95,7 +95,7 @@ function getOmissionOrder(run: FunctionRun): number {
   return 3;
 }
 
-export const isPredicate = ({ parameters, results }: FunctionRun): boolean =>
+const isPredicate = ({ parameters, results }: FunctionRun): boolean =>
   parameters.length > 0 && results.some((result) => result === 'true' || result === 'false');
 
 /** Replaces a call's writes with an ellipsis. */

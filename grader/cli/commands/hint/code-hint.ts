@@ -1,19 +1,18 @@
 /** Builds the first hint for a rule violation, which shows the student's code that led to it. */
 import { BundleError } from '../../../engine/loader/bundle-submission.ts';
+import { studentEntry } from '../../../engine/paths.ts';
 import { SavedFailureError } from '../../../engine/saved/failure-format.ts';
+import { readSuite } from '../../../engine/suites/suite.ts';
 import { describeNoCode } from '../../../formats/text/code-lines.ts';
 import { codeHintLines } from '../../../formats/text/code-hint-lines.ts';
 import { buildErrorLines } from '../../../formats/text/source-error-lines.ts';
 import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
 import { replaySavedFailure } from '../../terminal/replay-saved-failure.ts';
+import { compareWithVersions } from '../reset/passing-versions.ts';
 import type { StepTopic } from './hint-topic.ts';
 
 /** Returns the hint's lines, or [] if no code ran. If the run can't be replayed, they say why. */
-export async function findCodeHint(
-  topic: StepTopic,
-  style: TerminalStyle,
-  maxRows: number,
-): Promise<string[]> {
+export async function findCodeHint(topic: StepTopic, style: TerminalStyle): Promise<string[]> {
   const { lab, scenario, failure } = topic;
   const { rule, capsule, replay: command = `npm run replay ${scenario}` } = failure ?? {};
   const say = (...texts: string[]): string[] =>
@@ -24,8 +23,8 @@ export async function findCodeHint(
   );
   if (capsule === undefined) return noRun;
   try {
-    const { row, recording, whyNoRecording } = (await replaySavedFailure(capsule, lab, 'proof'))
-      .report;
+    const { options, report } = await replaySavedFailure(capsule, lab, 'proof');
+    const { row, recording, whyNoRecording } = report;
     if (row.verdict === 'pass')
       return say('Your code has changed, and this run now passes. Grade again.');
     const violation = row.failure?.violation;
@@ -35,7 +34,11 @@ export async function findCodeHint(
     }
     if (!recording) return say(describeNoCode(whyNoRecording), `See the full run: ${command}`);
     const more = say(`More code: npm run replay ${capsule} -- --code`);
-    const code = codeHintLines(recording, violation, style, maxRows - more.length);
+    const findChanges =
+      options.entry === studentEntry(lab)
+        ? compareWithVersions(lab, options.suite?.entries ?? (await readSuite(lab)))
+        : undefined;
+    const code = codeHintLines(recording, violation, style, findChanges?.(row.steps[0] ?? ''));
     return code.length > 0 ? [...code, ...more] : [];
   } catch (error) {
     if (error instanceof SavedFailureError) return noRun;

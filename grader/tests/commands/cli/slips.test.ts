@@ -29,15 +29,34 @@ test("the last screen and the hint have a type error, despite other files' synta
   expect(await grade('--entry', 'upload')).toMatch(/^ {2}1 type error.*\n.*inside isReplyTo/m);
 });
 
-test('without a type error, the screen has the rule, and the hint names the helpers', async () => {
+test('without a type error, the screen has the rule, and the hint adds the helpers', async () => {
   course.write(
     CLIENT,
     editSource(sample, 'await this.env.sleep(within)', 'this.env.sleep(within)'),
   );
   const screen = await grade();
   expect(screen).toMatch(/^✗ honest-outcome [^]*^ +call, labs\/lab1-rpc\/client\.ts:\d+/m);
-  expect(lastScreen((await course.run(['hint'])).out)).toMatch(/^Hint 1 [^]* endAfter\b/m);
+  expect((await course.run(['hint'])).out).toMatch(/^Hint 1 [^]* endAfter, [^]*^ +call, /m);
   expect(screen).not.toContain('type error');
+});
+
+test("an element that may be undefined isn't blamed for a failure", async () => {
+  const failing = editSource(sample, 'await this.env.sleep(within)', 'this.env.sleep(within)');
+  const indexing = `
+export const first = (names: string[]): string => names[0];
+export function forget(names: string[]) {
+  let name = names[0];
+  name = undefined; // This is an error only without noUncheckedIndexedAccess.
+  return name;
+}
+`;
+  course.write(CLIENT, failing + indexing);
+  for (const text of [await grade(), (await course.run(['hint'])).out]) {
+    expect(text).toContain('labs/lab1-rpc/client.ts');
+    expect(text).not.toContain('type error');
+  }
+  course.write(CLIENT, `${failing}${indexing}export const count: number = 'none';`);
+  expect(await grade()).toMatch(/^ {2}1 type error.*\n.*'string' is not assignable to .*'number'/m);
 });
 
 test('a call that returns nothing is said to return undefined', async () => {
