@@ -9,7 +9,7 @@ import { appendPlace, wrapText, type TerminalStyle } from './terminal-style.ts';
 
 const MAX_CALLERS = 4;
 
-/** Asks about a high message rate, which a report does instead of asking the rule's question. */
+/** Asks about a high message rate, for a failure whose rule has no question of its own. */
 export const askAboutRate = ({ sample, violation }: FailureDetails): string | undefined =>
   sample?.messages && sample.period < 3 && violation?.text.endsWith('?') === false
     ? 'Why are these messages sent so often?'

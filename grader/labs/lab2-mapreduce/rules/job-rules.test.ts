@@ -234,6 +234,16 @@ describe('finishes', () => {
     expect(run.waitUntil(deadline + 1)).toContain('finishes');
   });
 
+  test("output that would be empty isn't said to exist", () => {
+    const explain = (run: HandWrittenJob): string | undefined => {
+      run.calm().waitUntil(60_000);
+      return run.violations.find(({ rule }) => rule === 'finishes')?.text;
+    };
+    const start = () => new HandWrittenJob({}, { forgivesForm: true });
+    expect(explain(start())).toContain('No output file has been written');
+    expect(explain(start().commit('w1', 'out-0', ''))).toContain('All output files that need any');
+  });
+
   test('a worker that has reduced its keys and never commits them is named', () => {
     const run = reduced().commit('w1', 'out-0', 'the 3\n').calm();
     run.waitUntil(60_000);

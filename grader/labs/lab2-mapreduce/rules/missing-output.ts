@@ -21,9 +21,12 @@ export function describeCompleteOutput(context: Options, facts: RunFacts): Cause
   const last = [...facts.outputs.values()].at(-1);
   if (!last || listMissingOutputs(context, facts).length > 0) return undefined;
   const since = formatMs(Math.round(last.created.at));
+  // Some scenarios tolerate a missing file if it would be empty.
+  const hasAll = [...(facts.job?.output.keys() ?? [])].every((name) => facts.outputs.has(name));
+  const files = hasAll ? 'output files' : 'output files that need any lines';
   return {
-    text: `All output files have existed since ${since}, but runJob has not resolved.`,
-    proof: [cite(last.created, `${last.name} is created, so all output files exist`)],
+    text: `All ${files} have existed since ${since}, but runJob has not resolved.`,
+    proof: [cite(last.created, `${last.name} is created, so all ${files} exist`)],
   };
 }
 

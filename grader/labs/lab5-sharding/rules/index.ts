@@ -42,8 +42,13 @@ const shardMonitor: MonitorFactory = {
   create: (context) => new RunFacts(context, groups),
 };
 
+/** A stall is often the effect of a safety violation, so the safety rules come first. */
+const ownRules = [...ruleTexts, ...storeRuleTexts].toSorted(
+  (a, b) => Number(a.judgesSpeed ?? false) - Number(b.judgesSpeed ?? false),
+);
+
 export const lab5Rules: RuleBook = {
-  rules: [...raftRuleTexts, ...ruleTexts, ...storeRuleTexts],
+  rules: [...raftRuleTexts, ...ownRules],
   monitors: [
     raftRulesMonitor,
     wireMonitor,

@@ -163,7 +163,12 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const servers = this.facts.serverNames.length;
     const { replicated, inMemory } = knowledge.countReplicas(term, view, servers);
     const acks = [...knowledge.acksOf(term)].filter(([, ack]) => ack.index > 0);
-    const said = acks.map(([peer, ack]) => `${peer} up to ${ack.index}`).join(', ') || 'none';
+    const holders = acks.flatMap(([peer, ack]) => (ack.index >= index ? peer : []));
+    const others = acks.flatMap(([peer, ack]) =>
+      ack.index < index ? `${peer} only up to ${ack.index}` : [],
+    );
+    const said =
+      (holders.join(', ') || 'none') + (others.length > 0 ? ` (${others.join(', ')})` : '');
     const events = acks
       .filter(([, ack]) => ack.index >= index)
       .slice(0, 2)
@@ -199,7 +204,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     return report(
       'commit-majority',
       `That takes ${Math.floor(servers / 2) + 1} of ${servers} servers. Its own disk has ` +
-        `${describeLogEnd(view)}. Acknowledgments received in this term: ${said}.` +
+        `${describeLogEnd(view)}. Acknowledgments of this entry in this term: ${said}.` +
         describeIndexSource(server, index),
     );
   }

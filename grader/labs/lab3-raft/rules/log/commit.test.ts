@@ -22,7 +22,7 @@ describe('commit-majority', () => {
     const { run } = onTwo();
     run.append('n1', 'n3', 1, [2, 1], [], 2);
     expect(run.brokenRules).toEqual(['commit-majority']);
-    expect(run.violations[0]?.text).toContain('Acknowledgments received in this term: n2 up to 2.');
+    expect(run.violations[0]?.text).toContain('Acknowledgments of this entry in this term: n2.');
     expect(onTwo().run.apply('n1', 1, 'x1').brokenRules).toEqual(['commit-majority']);
   });
 

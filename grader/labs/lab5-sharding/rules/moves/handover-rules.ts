@@ -35,11 +35,17 @@ function watchFreezes({ report }: Context, facts: RunFacts): RunWatcher {
       if (facts.groupOf(from) !== undefined) arrived.add(identifyMove(args));
       const previous = facts.map.lastMoveOf(args.shard, args.num - 1);
       if (!previous?.from || arrived.has(identifyMove(previous))) return;
+      const handed = cite(event, `replies ok to ${formatStep(step)}`);
       const text =
-        `${to} replied ok to ${formatStep(step)} and handed over a state, but it is still ` +
-        `waiting for that shard, which configuration ${previous.num} moves from ` +
-        `${previous.from}. It must reply unknown until the shard has arrived.`;
-      report('freezes-what-arrived', to, text, [cite(event, `replies ok to ${formatStep(step)}`)]);
+        `${to} replied ok to ${formatStep(step)} and handed over a state, but the shard hasn't ` +
+        `arrived from ${previous.from}, as configuration ${previous.num} requires.`;
+      // A group can't tell that a migration was abandoned if it has never heard of it.
+      const writer = facts.writers.get(args.num);
+      if (!writer) return report('freezes-what-arrived', to, text, [handed]);
+      const causes =
+        ` Either ${writer.node} gave up on that migration before it wrote configuration ` +
+        `${args.num}, or ${to} should have replied unknown.`;
+      report('freezes-what-arrived', to, text + causes, [writer, handed]);
     },
   };
 }

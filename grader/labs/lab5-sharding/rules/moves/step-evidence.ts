@@ -6,6 +6,7 @@ import type { Evidence } from '../../../../kit/monitor.ts';
 import { cite, formatMs } from '../../../../kit/values.ts';
 import { formatStep } from '../../story/labels.ts';
 import { parseStep, parseStepReply, type StepRequest } from '../../story/wire.ts';
+import { EmptyInstalls, type Suspect } from './empty-installs.ts';
 
 /** How many recent steps a proof cites. More would crowd out the calls that show the violation. */
 const MAX_STEPS = 3;
@@ -22,6 +23,7 @@ const sizeOf = ({ state }: Handover): number => JSON.stringify(state).length;
 export class StepEvidence {
   readonly #arrivals: Arrival[] = [];
   readonly #handovers: Handover[] = [];
+  readonly #emptyInstalls = new EmptyInstalls();
   readonly #shards = new Map<number, Shard>();
   /** The shard accessed by the `call` or `ask` that just returned. Otherwise undefined. */
   #shard: Shard | undefined;
@@ -31,6 +33,7 @@ export class StepEvidence {
   observe(event: TraceEvent): void {
     this.#shard = event.type === 'return' ? this.#shards.get(event.call) : undefined;
     this.#isClerkCall = event.type === 'return' && event.method === 'call';
+    this.#emptyInstalls.observe(event);
     if (event.type === 'deliver') this.#recordStep(event);
     if (event.type === 'send') this.#recordHandover(event);
     if (event.type === 'invoke' && (event.method === 'call' || event.method === 'ask'))
@@ -51,15 +54,15 @@ export class StepEvidence {
     if (step) this.#handovers.push({ step, state: reply.state, event });
   }
 
-  /** Finds a reply to a freeze that may explain why the shard has lost data. */
-  findSuspectHandover(): { readonly text: string; readonly evidence: Evidence } | undefined {
+  /** Finds a reply to a freeze, or an install, that may explain why the shard has lost data. */
+  findSuspect(): Suspect | undefined {
     const handovers = this.#handovers.filter(({ step }) => step.args.shard === this.#shard);
     for (const [i, handover] of handovers.entries()) {
       const text = this.#describeProblem(handover, handovers.slice(0, i));
       const row = `hands over a state for ${formatStep(handover.step)}`;
       if (text) return { text, evidence: cite(handover.event, row) };
     }
-    return undefined;
+    return this.#shard === undefined ? undefined : this.#emptyInstalls.find(this.#shard);
   }
 
   #describeProblem(handover: Handover, earlier: readonly Handover[]): string | undefined {

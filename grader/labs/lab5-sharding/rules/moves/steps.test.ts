@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createConfig, HandWrittenShardRun, OK, UNKNOWN } from '../hand-written-run.ts';
+import { cas, createConfig, HandWrittenShardRun, OK, UNKNOWN } from '../hand-written-run.ts';
 
 /** Configuration 2 moves shard 0 from g1 to g2. */
 const startMove = (): HandWrittenShardRun =>
@@ -87,6 +87,16 @@ test('freezes-what-arrived accepts a shard that the group has fetched itself', (
   };
   expect(freezeTwice('k1')).toEqual(['freezes-what-arrived']);
   expect(freezeTwice('g2')).toEqual([]);
+});
+
+test('freezes-what-arrived also names the controller that skipped the migration', () => {
+  const config = createConfig(3, '31122233');
+  const run = startMove();
+  run.request('k2', 's1', cas(null, JSON.stringify(config), 'config/3'), 'x 1');
+  run.write(config).takeStep('g2', 'FreezeShard', 0, 3);
+  const violation = run.violations.find(({ rule }) => rule === 'freezes-what-arrived');
+  expect(violation?.text).toMatch(/Either k2 gave up on that migration .*, or g2 should/);
+  expect(violation?.proof.map(({ node }) => node)).toEqual(['k2', 'g2']);
 });
 
 test('deletes-in-time applies only if nothing fails', () => {

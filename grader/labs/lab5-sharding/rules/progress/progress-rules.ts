@@ -18,6 +18,8 @@ import type { RuleContext } from '../rule-texts.ts';
 import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
 import { Obstacles } from '../transactions/obstacles.ts';
 import { OverlappingCalls } from '../store/overlapping-calls.ts';
+import { ReplyLog } from '../store/reply-log.ts';
+import { EmptyInstalls } from '../moves/empty-installs.ts';
 import { ShardQuiet } from '../facts/shard-quiet.ts';
 import { Stalls, type Stall } from './stalls.ts';
 
@@ -44,6 +46,8 @@ export const progressRules = {
         rules.quiet.observe(event);
         rules.quietForChanges.observe(event);
         rules.stalls.observe(event);
+        rules.replies.observe(event);
+        rules.emptyInstalls.observe(event);
         if (event.type === 'invoke' && event.method === 'call') rules.expectAnswer(event);
         if (event.type === 'invoke' && event.method === 'change') rules.expectChange(event);
         if (event.type === 'invoke' && event.method === 'transact') rules.expectOutcome(event);
@@ -71,6 +75,8 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly stalls: Stalls;
   readonly #overlaps = new OverlappingCalls();
   readonly obstacles = new Obstacles();
+  readonly replies = new ReplyLog();
+  readonly emptyInstalls = new EmptyInstalls();
   readonly #open = new Map<number, Invocation>();
   /** The pending calls, map changes and transactions that have a time limit, by call number. */
   readonly #limited = new Set<number>();
@@ -209,11 +215,37 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     if (owner === undefined) return;
     const text =
       `${client} got no result for ${formatOperation(operation)} within ${formatMs(at - since)}, ` +
-      `although the key's shard stayed with ${owner}, which was up.`;
-    this.report('serves-meanwhile', client, text, [
-      cite(asked, `calls ${formatOperation(operation)}`),
-      cite(event, 'returns unknown'),
-    ]);
+      `although ${owner} was up and had the key's shard all that time.`;
+    const cause = this.#explainExpiry(event, shardOf(operation.key));
+    this.#reportStall('serves-meanwhile', {
+      node: cause?.node ?? client,
+      text: cause ? `${text} ${cause.text}` : text,
+      events: [
+        ...(cause?.events ?? []),
+        cite(asked, `calls ${formatOperation(operation)}`),
+        cite(event, 'returns unknown'),
+      ],
+    });
+  }
+
+  /** If a call reached the owner but its session was gone, the shard's state may have been lost. */
+  #explainExpiry(returned: EventOf<'return'>, shard: Shard): Stall | undefined {
+    const { sent } = this.replies.findReply(returned, 'session-expired') ?? {};
+    const move = this.facts.map.lastMoveOf(shard);
+    if (!sent || !move?.from) return undefined;
+    const expired = cite(sent, 'replies session-expired');
+    const install = this.emptyInstalls.find(shard);
+    if (install)
+      return {
+        node: install.evidence.node,
+        text: `${sent.node} replied session-expired. ${install.text}`,
+        events: [{ ...install.evidence, isFocus: true }, expired],
+      };
+    const text =
+      `${sent.node} replied session-expired after the shard had moved from ${move.from}. Were the ` +
+      "shard's sessions lost in the freeze or the install, or did the clerk send a client ID " +
+      'from a different shard?';
+    return { node: sent.node, text, events: [expired] };
   }
 
   /** Returns the key's owner, if it has held the shard and been up the whole time since `since`. */

@@ -1,5 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { createConfig, get, HandWrittenShardRun, ok, put, UNKNOWN } from '../hand-written-run.ts';
+import {
+  createConfig,
+  EXPIRED,
+  get,
+  HandWrittenShardRun,
+  ok,
+  put,
+  UNKNOWN,
+} from '../hand-written-run.ts';
 
 const startAll = (): HandWrittenShardRun => new HandWrittenShardRun().installFirst();
 const crashOf = (node: string, phase: 'begin' | 'end') =>
@@ -103,6 +111,18 @@ describe('serves-meanwhile', () => {
   test('other shards must stay available during a migration', () => {
     const run = startAll().write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);
     expect(fail(run, 'b')).toEqual(['serves-meanwhile']);
+  });
+
+  test.each([
+    [null, 'k1', /k1 told g2 to install shard 0 as an empty shard/],
+    [{}, 'g2', /moved from g1.*lost in the freeze or the install, or did the clerk/],
+  ])('an expired session after an install of %j points to %s', (state, node, text) => {
+    const run = startAll().write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);
+    run.answerStep(run.sendInstall('g2', 0, 2, state));
+    const call = run.wait(10).call('c1', put('v1.', 'a'));
+    run.exchange(run.request('c1', 'g2', put('v1.', 'a'), 'x 2'), EXPIRED).end(call, UNKNOWN);
+    const violation = run.violations.find(({ rule }) => rule === 'serves-meanwhile');
+    expect(violation).toMatchObject({ node, text: expect.stringMatching(text) });
   });
 
   test('a shard may be unavailable while it moves, or while its group is down', () => {

@@ -36,6 +36,23 @@ describe("Lab 4's rules across several groups", () => {
     const run = complete(start(), 'c1', 'g1', append('v1.', 'a'), null, 'x 1');
     complete(run, 'c2', 'g2', append('v2.', 'a'), null, 'y 1');
     expect(run.brokenRules).toEqual(['no-lost-update']);
+    expect(run.violations[0]?.proof.map(({ text }) => text)).toEqual([
+      expect.stringMatching(/v1.*, answered by g1$/),
+      expect.stringMatching(/v2.*, answered by g2$/),
+    ]);
+  });
+
+  test('a lost write is blamed on an install that dropped the state', () => {
+    const run = new HandWrittenShardRun().installFirst();
+    complete(run, 'c1', 'g1', append('v1.', 'a'), null, 'x 1');
+    run.write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);
+    run.answerStep(run.sendInstall('g2', 0, 2, null));
+    complete(run, 'c2', 'g2', get('a'), null, 'y 1');
+    expect(run.violations.at(-1)).toMatchObject({
+      rule: 'fresh-answers',
+      node: 'k1',
+      text: expect.stringContaining('k1 told g2 to install shard 0 as an empty shard'),
+    });
   });
 
   test('lost data is blamed on a group that handed over the shard before its install', () => {
