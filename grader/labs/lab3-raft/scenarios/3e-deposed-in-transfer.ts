@@ -1,5 +1,5 @@
 import type { DatagramFilter, NodeId } from '#harness';
-import { defineScenario, matchRequests, transferLeadership, type RaftStory } from '#kit/lab3';
+import { defineScenario, transferLeadership, type RaftStory } from '#kit/lab3';
 
 /** More than twice a transfer's timeout, so that its timer fires while the server is a follower. */
 const OUT_OF_OFFICE = 1500;
@@ -12,18 +12,20 @@ const CASES = {
   behind: { seeds: [5, 6, 7, 8], every: 8, name: 'the successor is missing an entry' },
 };
 
+const block = ({ nemesis }: RaftStory, match: DatagramFilter) =>
+  nemesis.beginFault({ kind: 'block', match });
+
 /** Starts a transfer just before the leader loses office for a different reason. */
 async function deposeDuringTransfer(story: RaftStory, leader: NodeId): Promise<void> {
-  const block = (match: DatagramFilter) => story.nemesis.beginFault({ kind: 'block', match });
   const term = story.leaderTerm();
   const isAlone = story.isCase(CASES.alone);
   const isByReply = story.isCase(CASES.reply);
   const isByHeartbeat = story.isCase(CASES.heartbeat);
 
-  block(matchRequests('TimeoutNow'));
-  const silence = block({ from: leader });
-  if (isAlone || isByReply) block({ to: leader, kind: 'rpc' });
-  if (isByHeartbeat) block({ to: leader, method: 'RequestVote' });
+  block(story, { method: 'TimeoutNow' });
+  const silence = block(story, { from: leader });
+  if (isAlone || isByReply) block(story, { to: leader, kind: 'rpc' });
+  if (isByHeartbeat) block(story, { to: leader, method: 'RequestVote' });
   if (story.isCase(CASES.behind)) await story.propose(leader);
 
   // A leader that checks for a quorum steps down by itself, so its transfer has to start earlier.
@@ -54,14 +56,16 @@ export default defineScenario({
     if (!story.isLeader(leader)) return;
     await deposeDuringTransfer(story, leader);
 
-    const match = { from: leader, kind: 'rpc', method: 'RequestVote' } as const;
-    const exile = story.nemesis.beginFault({ kind: 'block', match });
+    // If the old transfer could still finish, that would end it before a proposal is refused.
+    block(story, { method: 'TimeoutNow' });
+    const exile = block(story, { from: leader, kind: 'rpc', method: 'RequestVote' });
     await story.sleep(OUT_OF_OFFICE);
     exile.end();
     if (!(await story.makeLeader(leader))) return;
 
     story.note(`${leader} leads again. Its transfer ended with its last term.`);
     await story.propose(leader);
+    await story.sleep(300);
     await story.healCluster();
     await story.propose(leader);
     await story.sleep(300);

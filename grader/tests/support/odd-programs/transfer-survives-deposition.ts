@@ -1,21 +1,23 @@
-/**
- * A Raft server whose transfer ends if TimeoutNow is sent, or on a timeout in the same term, but not
- * if it is deposed before either.
- */
+/** A Raft server that resumes an unfinished transfer when it is elected again, and never ends it. */
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 
 class Mutant extends ChallengeServer {
-  #isTransferring = false;
+  #successor;
 
   protected override stepDown() {
-    const { isLeaving, successor } = this.leadership ?? {};
-    if (isLeaving && !this.leadership.mayStand(successor)) this.#isTransferring = true;
+    this.#successor ??= this.leadership?.successor;
     super.stepDown();
   }
 
-  override propose(command) {
-    return this.#isTransferring ? undefined : super.propose(command);
+  /** The transfer does end once the successor has taken over. */
+  protected override onAppendEntries(args) {
+    if (args.leaderId === this.#successor) this.#successor = undefined;
+    return super.onAppendEntries(args);
+  }
+
+  protected override becomeLeader() {
+    return Object.assign(super.becomeLeader(), { successor: this.#successor });
   }
 }
 
