@@ -45,7 +45,7 @@ function watchFreezes({ report }: Context, facts: RunFacts): RunWatcher {
       const causes =
         ` Either ${writer.node} gave up on that migration before it wrote configuration ` +
         `${args.num}, or ${to} should have replied unknown.`;
-      report('freezes-what-arrived', to, text + causes, [writer, handed]);
+      report('freezes-what-arrived', to, text + causes, [{ ...writer, isFocus: true }, handed]);
     },
   };
 }

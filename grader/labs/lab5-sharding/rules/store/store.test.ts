@@ -34,10 +34,11 @@ describe("Lab 4's rules across several groups", () => {
 
   test('the groups must behave like a single store', () => {
     const run = complete(start(), 'c1', 'g1', append('v1.', 'a'), null, 'x 1');
-    complete(run, 'c2', 'g2', append('v2.', 'a'), null, 'y 1');
+    complete(run.wait(1), 'c2', 'g2', append('v2.', 'a'), null, 'y 1');
     expect(run.brokenRules).toEqual(['no-lost-update']);
     expect(run.violations[0]?.proof.map(({ text }) => text)).toEqual([
       expect.stringMatching(/v1.*, answered by g1$/),
+      expect.stringMatching(/^replies ok to append a v2/),
       expect.stringMatching(/v2.*, answered by g2$/),
     ]);
   });
