@@ -57,16 +57,18 @@ export default defineScenario({
     await deposeDuringTransfer(story, leader);
 
     // If the old transfer could still finish, that would end it before a proposal is refused.
-    block(story, { method: 'TimeoutNow' });
+    const handovers = story.nemesis.drop({ method: 'TimeoutNow' });
     const exile = block(story, { from: leader, kind: 'rpc', method: 'RequestVote' });
     await story.sleep(OUT_OF_OFFICE);
     exile.end();
     if (!(await story.makeLeader(leader))) return;
 
     story.note(`${leader} leads again. Its transfer ended with its last term.`);
+    story.world.declareCalm();
     await story.propose(leader);
-    await story.sleep(300);
-    await story.healCluster();
+    await story.sleep(400);
+    // The leader is steady by now, so resuming the old transfer would cause a needless election.
+    handovers.lift();
     await story.propose(leader);
     await story.sleep(300);
   },
