@@ -20,9 +20,9 @@ const lacksFirstStep = ({ part, rows }: PartScore): boolean =>
 
 /**
  * Whether a part fails just because it isn't implemented yet. We assume so if none of its scenarios
- * pass, and the part is an optional challenge, follows an incomplete part, or has a `todo` in its
- * first step. Always false for the first graded part, and for independent parts, which can be done
- * in any order.
+ * pass, and the part is a challenge that may not have been started, follows an incomplete part, or
+ * has a `todo` in its first step. Always false for the first graded part, and for independent
+ * parts, which can be done in any order.
  */
 export function isUnimplementedPart(score: PartScore, parts: readonly PartScore[]): boolean {
   if (score.part.independent) return false;
@@ -32,7 +32,9 @@ export function isUnimplementedPart(score: PartScore, parts: readonly PartScore[
     rows.length === part.scenarios.length;
   if (!previous || !isFullyGraded(previous) || !isFullyGraded(score) || score.rows.some(isPassed))
     return false;
-  return score.part.challenge === true || !isComplete(previous) || lacksFirstStep(score);
+  const isUntriedChallenge =
+    score.part.challenge === true && !score.rows.some((row) => row.isStarted);
+  return isUntriedChallenge || !isComplete(previous) || lacksFirstStep(score);
 }
 
 export const listUnimplementedParts = (parts: readonly PartScore[]): ReadonlySet<string> =>
