@@ -39,9 +39,11 @@ test('a finished step leads the report, and the saved report still has the failu
 test('tidying up changes nothing, and the hints are about the step', async () => {
   course.write(CLIENT, course.read(CLIENT).replaceAll('clientId', 'myName'));
   expect((await course.run(['grade', 'lab1a'])).out).toContain('✓ Step A1 passes');
-  expect((await course.run(['hint'])).out).toMatch(
-    /^So far, step A2 passes 0 of [^]*1a-no-reply[^]*already written A2[^]*lab1a2\nHint 1 of \d about step A2/,
+  const { out } = await course.run(['hint']);
+  expect(out).toMatch(
+    /^So far, step A2 passes 0 of [^]*1a-no-reply[^]*\nHint 1 of \d about step A2/,
   );
+  expect(out).toMatch(/already written A2[^]*lab1a2\nHint 1/);
 });
 
 test('work on the next step gets the full report, even if its TODO stays', async () => {

@@ -1,4 +1,4 @@
-/** A Raft server that forgets its vote when it starts a pre-vote, so it can vote twice in a term. */
+/** A Raft server that forgets its vote when it starts a pre-vote, so it can vote twice. */
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 

@@ -1,4 +1,4 @@
-/** A Raft server that resumes an unfinished transfer when it is elected again, and never ends it. */
+/** A Raft server that resumes an unfinished transfer when it is elected again. */
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 

@@ -242,8 +242,8 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
         events: [{ ...install.evidence, isFocus: true }, expired],
       };
     const text =
-      `${sent.node} replied session-expired after the shard had moved from ${move.from}. Were the ` +
-      "shard's sessions lost in the freeze or the install, or did the clerk send a client ID " +
+      `${sent.node} replied session-expired after the shard had moved from ${move.from}. Were ` +
+      'its sessions lost in the freeze or the install, or did the clerk send a client ID ' +
       'from a different shard?';
     return { node: sent.node, text, events: [expired] };
   }

@@ -1,4 +1,4 @@
-/** Remembers the servers' latest replies to each client, so a report can say who answered a call. */
+/** Remembers the servers' latest replies to each client, to say who answered a call. */
 import type { EventOf, NodeId, TraceEvent } from '#harness';
 import { formatOperation, parseClientReply, parseClientRequest } from '#kit/lab4';
 import type { Operation } from '#lab4';
