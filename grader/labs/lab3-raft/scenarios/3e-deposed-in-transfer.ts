@@ -3,6 +3,8 @@ import { defineScenario, transferLeadership, type RaftStory } from '#kit/lab3';
 
 /** More than twice a transfer's timeout, so that its timer fires while the server is a follower. */
 const OUT_OF_OFFICE = 1500;
+/** Long enough to show that a leader refuses proposals, and that an election is needless. */
+const HANDOVER_DELAY = 500;
 
 /** By default, the leader learns of the new term from a candidate's request. */
 const CASES = {
@@ -56,8 +58,8 @@ export default defineScenario({
     if (!story.isLeader(leader)) return;
     await deposeDuringTransfer(story, leader);
 
-    // If the old transfer could still finish, that would end it before a proposal is refused.
-    const handovers = story.nemesis.drop({ method: 'TimeoutNow' });
+    // If the leader resumes its old transfer, it must not finish before the leader is tested.
+    story.nemesis.delay({ method: 'TimeoutNow' }, HANDOVER_DELAY);
     const exile = block(story, { from: leader, kind: 'rpc', method: 'RequestVote' });
     await story.sleep(OUT_OF_OFFICE);
     exile.end();
@@ -66,10 +68,6 @@ export default defineScenario({
     story.note(`${leader} leads again. Its transfer ended with its last term.`);
     story.world.declareCalm();
     await story.propose(leader);
-    await story.sleep(400);
-    // The leader is steady by now, so resuming the old transfer would cause a needless election.
-    handovers.lift();
-    await story.propose(leader);
-    await story.sleep(300);
+    await story.sleep(HANDOVER_DELAY + 200);
   },
 });
