@@ -37,21 +37,14 @@ export function describeStepSoFar(step: string, rows: readonly ResultSummary[]):
 }
 
 /** Says how to get the explanation of a failure, in case the step only seems to be unwritten. */
-export function offerExplanation(
-  labId: string,
-  step: string,
-  rows: readonly ResultSummary[],
-): string[] {
-  if (!rows.some((row) => hasFailed(row) && row.steps.includes(step))) return [];
-  const command = `npm run grade ${labId}${step.toLowerCase()}`;
-  return [
-    `If you have already written ${step}, grading that step explains the failure: ${command}`,
-  ];
-}
+export const offerExplanation = (step: string, rows: readonly ResultSummary[]): string[] =>
+  rows.some((row) => hasFailed(row) && row.steps.includes(step))
+    ? [`If you have already written ${step}, grading that step by itself explains the failure.`]
+    : [];
 
 export function unexplainedLines({ result, cards }: FinishedGrade, style: TerminalStyle): string[] {
   if (!cards) return [];
-  const { lab, rows, parts, omitted, unstartedStep } = result;
+  const { rows, parts, omitted, unstartedStep } = result;
   const unimplemented = listUnimplementedParts(parts);
   const failed = rows.filter((row) => hasFailed(row) && row.verdict !== 'broken');
   const unexplained = omitted?.rows ?? failed.filter(({ part }) => unimplemented.has(part));
@@ -64,7 +57,7 @@ export function unexplainedLines({ result, cards }: FinishedGrade, style: Termin
   return [
     ...(step === undefined
       ? []
-      : [describeStepSoFar(step, summaries), ...offerExplanation(lab.id, step, summaries)]),
+      : [describeStepSoFar(step, summaries), ...offerExplanation(step, summaries)]),
     ...(others.size > 0
       ? [`Later steps that don't pass yet include ${joinNames([...others].toSorted())}.`]
       : []),

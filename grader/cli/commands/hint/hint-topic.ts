@@ -38,11 +38,16 @@ export const describeStepCommand = (lab: Lab, step: string): string =>
   `To grade step ${step}: npm run grade ${lab.id}${step.toLowerCase()}`;
 
 /** The hints for a step that may be unstarted open with the same sentences as its report. */
-export function createUnstartedTopic(lab: Lab, step: string, report: GradeReport): StepTopic {
-  const { scenarios, sourceErrors } = report;
-  const [command = describeStepCommand(lab, step)] = offerExplanation(lab.id, step, scenarios);
-  return { opening: [describeStepSoFar(step, scenarios), command], lab, step, sourceErrors };
-}
+export const createUnstartedTopic = (lab: Lab, step: string, report: GradeReport): StepTopic => ({
+  opening: [
+    describeStepSoFar(step, report.scenarios),
+    ...offerExplanation(step, report.scenarios),
+    describeStepCommand(lab, step),
+  ],
+  lab,
+  step,
+  sourceErrors: report.sourceErrors,
+});
 
 function describeRow(lab: Lab, row: ReportRow, shownStep?: string): HintTopic {
   const { id: scenario, verdict, failure } = row;
