@@ -5,6 +5,8 @@ test.each([
   ['lab3', 'commit-majority', 'commit-own-term'],
   ['lab3', 'counts-by-newest', 'election-safety'],
   ['lab3', 'one-change-at-a-time', 'leader-completeness'],
+  ['lab3', 'counts-by-newest', 'read-is-fresh'],
+  ['lab3', 'election-timeout', 'steady-leader'],
   ['lab3', 'election-timeout', 'elects-a-leader'],
   ['lab3', 'timers-keep-running', 'elects-a-leader'],
   ['lab5', 'one-number-per-call', 'calls-succeed'],
