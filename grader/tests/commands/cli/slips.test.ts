@@ -52,7 +52,7 @@ export function forget(names: string[]) {
 `;
   course.write(CLIENT, failing + indexing);
   for (const text of [await grade(), (await course.run(['hint'])).out]) {
-    expect(text).toContain('labs/lab1-rpc/client.ts');
+    expect(text).toContain('honest-outcome');
     expect(text).not.toContain('type error');
   }
   course.write(CLIENT, `${failing}${indexing}export const count: number = 'none';`);
