@@ -36,6 +36,12 @@ export function describeStepSoFar(step: string, rows: readonly ResultSummary[]):
   return `${opening}, and the first failure is in ${name}${ending}`;
 }
 
+/** Says how to get the explanation of a failure, in case the step only seems to be unwritten. */
+export const offerExplanation = (step: string, rows: readonly ResultSummary[]): string[] =>
+  rows.some((row) => hasFailed(row) && row.steps.includes(step))
+    ? [`If you have already written ${step}, grading that step by itself explains the failure.`]
+    : [];
+
 export function unexplainedLines({ result, cards }: FinishedGrade, style: TerminalStyle): string[] {
   if (!cards) return [];
   const { rows, parts, omitted, unstartedStep } = result;
@@ -49,7 +55,9 @@ export function unexplainedLines({ result, cards }: FinishedGrade, style: Termin
   );
   const others = new Set(unexplained.flatMap(({ steps }) => steps).filter((id) => id !== step));
   return [
-    ...(step === undefined ? [] : [describeStepSoFar(step, summaries)]),
+    ...(step === undefined
+      ? []
+      : [describeStepSoFar(step, summaries), ...offerExplanation(step, summaries)]),
     ...(others.size > 0
       ? [`Later steps that don't pass yet include ${joinNames([...others].toSorted())}.`]
       : []),

@@ -1,7 +1,6 @@
 /** Follows a student from a finished step into the next. The tests run in order. */
 import fs from 'node:fs';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { CI_VARIABLES } from '../../../engine/base/ci-variables.ts';
+import { beforeAll, expect, test } from 'vitest';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
 const course = new Course().shorten().useOneHost().skipTypeCheck();
@@ -9,11 +8,9 @@ const CLIENT = 'labs/lab1-rpc/client.ts';
 const readReport = () => JSON.parse(course.read('.grades/lab1.json'));
 
 beforeAll(async () => {
-  for (const name of CI_VARIABLES) vi.stubEnv(name, '');
   await course.run(['reset', 'lab1a1', '--answer', '--yes']);
   fs.rmSync(course.path('.grades'), { recursive: true });
 });
-afterAll(() => void vi.unstubAllEnvs());
 
 test('without saved results, progress says that grading restores them', async () => {
   const { out } = await course.run(['progress']);
@@ -42,9 +39,11 @@ test('a finished step leads the report, and the saved report still has the failu
 test('tidying up changes nothing, and the hints are about the step', async () => {
   course.write(CLIENT, course.read(CLIENT).replaceAll('clientId', 'myName'));
   expect((await course.run(['grade', 'lab1a'])).out).toContain('✓ Step A1 passes');
-  expect((await course.run(['hint'])).out).toMatch(
+  const { out } = await course.run(['hint']);
+  expect(out).toMatch(
     /^So far, step A2 passes 0 of [^]*1a-no-reply[^]*\nHint 1 of \d about step A2/,
   );
+  expect(out).toMatch(/already written A2[^]*lab1a2\nHint 1/);
 });
 
 test('work on the next step gets the full report, even if its TODO stays', async () => {
