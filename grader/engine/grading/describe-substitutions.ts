@@ -4,7 +4,6 @@ import { NO_THROW } from '../../kit/monitor.ts';
 import { joinNames } from '../../kit/values.ts';
 import { groupBy } from '../base/group-by.ts';
 import { formatLabNames } from '../programs/base-names.ts';
-import { isFileOf, listDependencyLabs } from '../programs/dependency-labs.ts';
 import type { Grade, PartOnFallback } from './grade-result.ts';
 import type { GradedScenario } from './score.ts';
 
@@ -32,7 +31,8 @@ function suggestLab(lab: Lab, { failure }: GradedScenario, culprit: string | und
     return `That is a rule of ${formatLabNames([culprit])}, so look for the bug there.`;
 
   const file = failure?.violation?.rule === NO_THROW ? failure.places[0]?.file : undefined;
-  const thrower = listDependencyLabs(lab).find((earlier) => file && isFileOf(earlier, file));
+  const folder = file?.split('/').at(-2);
+  const thrower = lab.lower.find((earlier) => earlier.folder === folder);
   return thrower
     ? `The line that threw is in your ${formatLabNames([thrower.id])}. Start there.`
     : `The cause may be in your ${formatLabNames([lab.id])} or in an earlier lab.`;
