@@ -23,10 +23,10 @@ test('the summary, the table and the reports say who was graded on the reference
   const { code, said, remarks } = await runClass(top, { ...flags, runTasks: 'really' });
   expect(code).toBe(0);
   expect(said).toMatch(/Graded on the reference.*\s+· bob: Part A ran on the reference Lab 3/);
-  expect(remarks).toEqual(['', 'Part A ran on the reference Lab 3.']);
+  expect(remarks).toEqual(['', '4a-nobody-waits: Part A ran on the reference Lab 3.']);
   const page = fs.readFileSync(path.join(reports, 'index.html'), 'utf8');
   expect(page.match(/ran on the reference Lab 3/g)).toHaveLength(1);
-  expect(fs.readFileSync(path.join(reports, 'bob.txt'), 'utf8')).toMatch(
+  expect(fs.readFileSync(path.join(reports, 'bob/4a-nobody-waits.txt'), 'utf8')).toMatch(
     /Part A scores more on the reference Lab 3[^]*npm run replay 4a-nobody-waits$/m,
   );
 });
