@@ -12,7 +12,7 @@ const STYLES = ['frame', 'text', 'pseudocode', 'answers', 'front-page', 'search'
 
 /** Concatenates the stylesheets, starting with the color palette shared with the run diagram. */
 const readStyle = (): string =>
-  ['grader/viewer/page/colours.css', ...STYLES.map((name) => `grader/site/page/${name}.css`)]
+  ['grader/viewer/page/colors.css', ...STYLES.map((name) => `grader/site/page/${name}.css`)]
     .map(readFile)
     .join('\n');
 

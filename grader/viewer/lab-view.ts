@@ -1,15 +1,15 @@
 import type { NodeId, Plain, TimelineLabels, TraceEvent } from '#harness';
 
 /** Gives related items the same color: for example, a term, task or configuration number. */
-export type ColourKey = number;
+export type ColorKey = number;
 
 /** Called with every event of a run, in order. Returns the event's color key, if any. */
-export type Painter = (event: TraceEvent) => ColourKey | undefined;
+export type Painter = (event: TraceEvent) => ColorKey | undefined;
 
 /** A small labeled box that represents an item such as a log entry, a task or an account. */
 export type Chip = {
   readonly text: string;
-  readonly colour?: ColourKey;
+  readonly color?: ColorKey;
   /** The item's progress. `LabView.stages` labels the stages for each lab. */
   readonly stage?: Stage;
   /** A tooltip with the full details. */
@@ -43,7 +43,7 @@ export type LabView<S = unknown> = {
   readonly labels: TimelineLabels;
   createPainter(): Painter;
   /** What the colors represent, such as "term". Shown in the legend. */
-  readonly coloured?: string;
+  readonly colored?: string;
   /** Whether a message, such as a heartbeat, can be hidden when it repeats the previous one. */
   isRoutine?(message: Plain): boolean;
   /** The legend's label for each stage. */

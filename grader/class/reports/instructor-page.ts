@@ -150,7 +150,7 @@ The median is ${median} of ${results[0].of} points, and the mean is ${mean.toFix
 <h3>Students</h3>${students}`;
 }
 
-const STYLES = ['viewer/page/colours.css', 'class/reports/instructor-page.css'];
+const STYLES = ['viewer/page/colors.css', 'class/reports/instructor-page.css'];
 
 const readStyle = (file: string): string =>
   fs.readFileSync(path.join(ROOT, 'grader', file), 'utf8');

@@ -9,7 +9,7 @@ import { describeData, view as kvView } from '../lab4-kv/view.ts';
 import type { NodeRole } from './story/boot.ts';
 import { formatCommand, labels } from './story/labels.ts';
 import { CHECKS } from './view-checks.ts';
-import { createPainter, findCommandColour } from './view-colours.ts';
+import { createPainter, findCommandColor } from './view-colors.ts';
 import {
   followDirectory,
   followMessage,
@@ -72,7 +72,7 @@ const describeOwners = (configs: readonly Config[]): CardLine => ({
     if (owner === null) return [];
     const num = findMove(configs, shard);
     const title = `shard ${shard} belongs to ${owner} since configuration ${num}`;
-    return [{ text: `${shard} ${owner}`, colour: num, title }];
+    return [{ text: `${shard} ${owner}`, color: num, title }];
   }),
 });
 
@@ -80,7 +80,7 @@ const describeOwners = (configs: readonly Config[]): CardLine => ({
 
 const describeShard = (shard: string | number, num: number): Chip => ({
   text: String(shard),
-  colour: num,
+  color: num,
   title: `shard ${shard}, configuration ${num}`,
 });
 
@@ -108,9 +108,9 @@ function describeHoldings({ configs, groups }: Shards, group: GroupId): CardLine
 // ---- The cards ----
 
 const describeEntry = ({ command }: Entry): Chip => {
-  const colour = findCommandColour(command);
+  const color = findCommandColor(command);
   const text = formatCommand(command);
-  return { text, ...(colour !== undefined && { colour }) };
+  return { text, ...(color !== undefined && { color }) };
 };
 
 /** A single-server group holds no elections, so its card shows no Raft role or term. */
@@ -126,7 +126,7 @@ function describeNode(node: NodeId, { roles, servers, shards, calls }: State): S
   const { badge: _, ...single } = card;
   if (role.role === 'directory') {
     const num = shards.configs.length - 1;
-    const badge = { text: `configuration ${num}`, colour: num };
+    const badge = { text: `configuration ${num}`, color: num };
     const lines = [describeOwners(shards.configs), ...card.lines];
     return [{ ...single, summary: 'directory', badge, lines }];
   }
@@ -141,7 +141,7 @@ function describeNode(node: NodeId, { roles, servers, shards, calls }: State): S
 export const view: LabView<State> = {
   labels,
   createPainter,
-  coloured: 'configuration',
+  colored: 'configuration',
   isRoutine: (message) => kvView.isRoutine?.(message) ?? false,
   stages: kvView.stages,
   checks: CHECKS,

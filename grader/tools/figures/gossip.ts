@@ -22,8 +22,8 @@ const ROUNDS: readonly Readonly<Record<number, number>>[] = [
 ];
 
 function drawRound(partners: Readonly<Record<number, number>>, round: number): Shapes {
-  const centre: Point = [112 + (round % 2) * 196, 140 + Math.floor(round / 2) * 176];
-  const place = (replica: number): Point => around(centre, 58, replica * 45);
+  const center: Point = [112 + (round % 2) * 196, 140 + Math.floor(round / 2) * 176];
+  const place = (replica: number): Point => around(center, 58, replica * 45);
   const reached = new Set(Object.values(partners).filter((replica) => !(replica in partners)));
   const findLook = (replica: number): string => {
     if (replica in partners) return 'blue solid';
@@ -31,7 +31,7 @@ function drawRound(partners: Readonly<Record<number, number>>, round: number): S
   };
   const count = Object.keys(partners).length + reached.size;
   return [
-    text([centre[0], centre[1] - 83], `round ${round + 1}: ${count} of 8`, 'ink bold'),
+    text([center[0], center[1] - 83], `round ${round + 1}: ${count} of 8`, 'ink bold'),
     Object.entries(partners).map(([from, to]) =>
       link(place(Number(from)), place(to), 11, reached.has(to) ? 'orange' : 'dim dashed'),
     ),

@@ -4,7 +4,7 @@ import { text, WIDTH, type Figure, type Shapes, type Tone } from './shapes.ts';
 
 type Palette = Readonly<Record<Tone | 'lane' | 'back', string>>;
 
-/** These match the site's colors in `viewer/page/colours.css`. */
+/** These match the site's colors in `viewer/page/colors.css`. */
 const LIGHT: Palette = {
   back: '#ffffff',
   ink: '#1c2230',
@@ -45,22 +45,22 @@ const OPTIONAL_RULES = [
 ] as const;
 
 /** Blends a color with the background. The tint is opaque, so a box hides the lines behind it. */
-function mixTint(colour: string, back: string): string {
+function mixTint(color: string, back: string): string {
   const channels = [1, 3, 5].map((at) => {
     const read = (hex: string): number => Number.parseInt(hex.slice(at, at + 2), 16);
-    return Math.round(0.15 * read(colour) + 0.85 * read(back))
+    return Math.round(0.15 * read(color) + 0.85 * read(back))
       .toString(16)
       .padStart(2, '0');
   });
   return `#${channels.join('')}`;
 }
 
-const formatColours = (palette: Palette, classes: ReadonlySet<string>): string =>
+const formatColors = (palette: Palette, classes: ReadonlySet<string>): string =>
   Object.entries(palette)
     .filter(([name]) => classes.has(name))
-    .map(([name, colour]) => {
-      const tint = mixTint(colour, palette.back);
-      return `.${name}{color:${colour}}rect.${name},circle.${name}{fill:${tint}}`;
+    .map(([name, color]) => {
+      const tint = mixTint(color, palette.back);
+      return `.${name}{color:${color}}rect.${name},circle.${name}{fill:${tint}}`;
     })
     .join('\n');
 
@@ -88,8 +88,8 @@ export function renderFigure({ title, description, height, shapes }: Figure): st
     `<desc>${escapeHtml(description)}</desc>`,
     `<style>\n${STYLE}`,
     ...OPTIONAL_RULES.flatMap(([use, rule]) => (drawn.some((one) => use.test(one)) ? rule : [])),
-    formatColours(LIGHT, classes),
-    `@media (prefers-color-scheme:dark){\n${formatColours(DARK, classes)}\n}\n</style>`,
+    formatColors(LIGHT, classes),
+    `@media (prefers-color-scheme:dark){\n${formatColors(DARK, classes)}\n}\n</style>`,
     ...drawn,
     '</svg>\n',
   ].join('\n');

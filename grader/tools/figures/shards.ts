@@ -28,11 +28,11 @@ const KEYS = { a: 35, b: 75, c: 142, d: 170, e: 236, f: 315 };
 const RADIUS = 70;
 
 /** @param groups in clockwise order; the first is at the top */
-function drawRing(centre: Point, groups: readonly RingGroup[]): Shapes {
+function drawRing(center: Point, groups: readonly RingGroup[]): Shapes {
   const findOwner = (angle: number): RingGroup => groups.find(({ at }) => at >= angle) ?? G1;
   const listArc = (radius: number, from: number, to: number): Point[] =>
     Array.from({ length: (to - from) / 5 + 1 }, (_, step) =>
-      around(centre, radius, from + step * 5),
+      around(center, radius, from + step * 5),
     );
   return [
     groups.map(({ at }, index) => {
@@ -40,12 +40,12 @@ function drawRing(centre: Point, groups: readonly RingGroup[]): Shapes {
       return line(listArc(RADIUS, at, end), `${findOwner(end).tone} thick`);
     }),
     Object.entries(KEYS).map(([key, angle]) => [
-      dot(around(centre, RADIUS, angle), findOwner(angle).tone),
-      text(around(centre, RADIUS + 16, angle), key, `${findOwner(angle).tone} bold`),
+      dot(around(center, RADIUS, angle), findOwner(angle).tone),
+      text(around(center, RADIUS + 16, angle), key, `${findOwner(angle).tone} bold`),
     ]),
-    groups.map(({ name, at, tone }) => circle(around(centre, RADIUS, at), 16, name, tone)),
+    groups.map(({ name, at, tone }) => circle(around(center, RADIUS, at), 16, name, tone)),
     line(listArc(24, -120, 90), 'dim'),
-    arrow([around(centre, 24, 90), around(centre, 24, 115)], 'dim'),
+    arrow([around(center, 24, 90), around(center, 24, 115)], 'dim'),
   ];
 }
 

@@ -3,10 +3,10 @@ import { findNodeOf } from '../run/describe-row.ts';
 import { selectChanges, type LaneChange } from '../run/lane-changes.ts';
 import { findRowFrom } from '../run/navigation.ts';
 import { findMarks, isQuiet, type MomentRow } from '../run/rows.ts';
-import { colourClass, markMoment, type Drawing, type Highlights } from './drawing.ts';
+import { colorClass, markMoment, type Drawing, type Highlights } from './drawing.ts';
 import { drawArrow, drawStoppedMessages } from './draw-messages.ts';
 import { describeParting, drawLandmarks, drawTime, drawLabel } from './draw-texts.ts';
-import { rowCentre, type DiagramLayout } from './layout.ts';
+import { rowCenter, type DiagramLayout } from './layout.ts';
 import { chooseMark } from './marks.ts';
 import { line, mark, shape, text, type Shape } from './shapes.ts';
 
@@ -26,8 +26,8 @@ function drawLane(
   const bottom = (last + 1) * layout.rowHeight;
   return selectChanges(changes, first, last).map(({ row, state }, i, all) => {
     const next = all[i + 1];
-    const top = row < first ? first * layout.rowHeight : rowCentre(layout, row);
-    return line(`lane ${state}`, [x, top], [x, next ? rowCentre(layout, next.row) : bottom]);
+    const top = row < first ? first * layout.rowHeight : rowCenter(layout, row);
+    return line(`lane ${state}`, [x, top], [x, next ? rowCenter(layout, next.row) : bottom]);
   });
 }
 
@@ -38,7 +38,7 @@ function drawMarks(drawing: Drawing, row: MomentRow, y: number): Shape[] {
     const x = event && layout.columns.get(findNodeOf(event) ?? '');
     if (!event || x === undefined) return [];
     const { path, style } = chooseMark(event);
-    return [mark(style + colourClass(drawing, i), [x, y], path)];
+    return [mark(style + colorClass(drawing, i), [x, y], path)];
   });
 }
 
@@ -48,7 +48,7 @@ function drawRow(drawing: Drawing, place: number): Shape[] {
   if (!row) return [];
   const time = hasLabels(drawing) ? drawTime(drawing, row, place) : [];
   if (isQuiet(row)) return time;
-  const y = rowCentre(layout, place);
+  const y = rowCenter(layout, place);
   const parts = [
     ...time,
     ...drawStoppedMessages(drawing, row, y),

@@ -1,7 +1,7 @@
 import type { Arrow } from '../run/arrows.ts';
 import { isStopped, type MomentRow } from '../run/rows.ts';
-import { colourClass, markMoment, type Drawing } from './drawing.ts';
-import { rowCentre, type DiagramLayout } from './layout.ts';
+import { colorClass, markMoment, type Drawing } from './drawing.ts';
+import { rowCenter, type DiagramLayout } from './layout.ts';
 import { BARS, CROSS } from './marks.ts';
 import { arrow, line, mark, type Shape } from './shapes.ts';
 
@@ -18,9 +18,9 @@ export function drawArrow(drawing: Drawing, { send, end, fromRow, toRow }: Arrow
   if (from === undefined || to === undefined) return [];
   const side = Math.sign(to - from);
   const isLost = ended.type === 'drop';
-  const style = `message${isLost ? ' lost' : ''}${colourClass(drawing, send)}`;
-  const start = [from + side * CLEARANCE, rowCentre(layout, fromRow)] as const;
-  const tip = [to - side * CLEARANCE, rowCentre(layout, toRow)] as const;
+  const style = `message${isLost ? ' lost' : ''}${colorClass(drawing, send)}`;
+  const start = [from + side * CLEARANCE, rowCenter(layout, fromRow)] as const;
+  const tip = [to - side * CLEARANCE, rowCenter(layout, toRow)] as const;
   const way = isLost ? line(style, start, tip) : arrow(style, start, tip, HEAD);
   return [markMoment(drawing, end, way)];
 }
@@ -42,7 +42,7 @@ export function drawStoppedMessages(drawing: Drawing, row: MomentRow, y: number)
     const end = from + Math.sign(target - from) * stubLength(layout);
     if (drawn.has(end)) return [];
     drawn.add(end);
-    const style = `message lost${colourClass(drawing, i)}`;
+    const style = `message lost${colorClass(drawing, i)}`;
     const isHeld = !moment.outcomes.some(({ type }) => type === 'drop');
     return [line(style, [from, y], [end, y]), mark('cross', [end, y], isHeld ? BARS : CROSS)];
   });

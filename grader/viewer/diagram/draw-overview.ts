@@ -1,6 +1,6 @@
-import { colourClass, type Drawing } from './drawing.ts';
+import { colorClass, type Drawing } from './drawing.ts';
 import { drawLandmarks } from './draw-texts.ts';
-import { rowCentre } from './layout.ts';
+import { rowCenter } from './layout.ts';
 import { line, shape, type Shape } from './shapes.ts';
 
 /** Below this row height, the overview is drawn instead of individual rows. */
@@ -15,8 +15,8 @@ function drawMessages(drawing: Drawing): Shape[] {
     if (event?.type !== 'send') continue;
     const [from, to] = [layout.columns.get(event.node), layout.columns.get(event.to)];
     if (from === undefined || to === undefined) continue;
-    const [y1, y2] = [rowCentre(layout, fromRow), rowCentre(layout, toRow)].map(Math.round);
-    const style = `message${colourClass(drawing, send)}`;
+    const [y1, y2] = [rowCenter(layout, fromRow), rowCenter(layout, toRow)].map(Math.round);
+    const style = `message${colorClass(drawing, send)}`;
     const same = lines.get(style) ?? new Set();
     lines.set(style, same.add(`M${Math.round(from)} ${y1}L${Math.round(to)} ${y2}`));
   }
@@ -35,9 +35,9 @@ function drawLanes({ layout, run }: Drawing): Shape[] {
     );
     return lives.map(({ row, state }, i) => {
       const next = lives[i + 1];
-      const bottom = next ? rowCentre(layout, next.row) : end;
+      const bottom = next ? rowCenter(layout, next.row) : end;
       const style = `lane ${state === 'down' ? 'down' : 'up'}`;
-      return line(style, [x, rowCentre(layout, row)], [x, bottom]);
+      return line(style, [x, rowCenter(layout, row)], [x, bottom]);
     });
   });
 }

@@ -3,7 +3,7 @@ import { describeQuiet, describeRow } from '../run/describe-row.ts';
 import { findRowFrom } from '../run/navigation.ts';
 import { isQuiet, type MomentRow, type Row } from '../run/rows.ts';
 import type { Drawing } from './drawing.ts';
-import { CHARACTER_WIDTH, rowCentre, TIME_WIDTH, type DiagramLayout } from './layout.ts';
+import { CHARACTER_WIDTH, rowCenter, TIME_WIDTH, type DiagramLayout } from './layout.ts';
 import { text, type Shape } from './shapes.ts';
 
 /** The offset from the vertical center of a line of text to its baseline. */
@@ -14,12 +14,12 @@ export const formatTime = (at: number): string => at.toFixed(1);
 export const describeParting = (from: string): string => `${from} differs`;
 
 const timeText = ({ layout }: Drawing, { at }: Row, place: number): Shape =>
-  text('time', [TIME_WIDTH, rowCentre(layout, place) + BASELINE], formatTime(at), 'end');
+  text('time', [TIME_WIDTH, rowCenter(layout, place) + BASELINE], formatTime(at), 'end');
 
 /** Draws a row's timestamp, unless it repeats the previous one. Idle periods show a duration. */
 export function drawTime(drawing: Drawing, row: Row, place: number): Shape[] {
   const { run, layout } = drawing;
-  const at = [TIME_WIDTH, rowCentre(layout, place) + BASELINE] as const;
+  const at = [TIME_WIDTH, rowCenter(layout, place) + BASELINE] as const;
   if (isQuiet(row))
     return [
       text('quiet', at, `⋮ ${formatDuration(Math.round(row.quiet))}`, 'end'),
@@ -64,7 +64,7 @@ function drawWrappedLabel({ run, layout, labels }: Drawing, row: MomentRow, y: n
 /** Draws a row's label (the node and what it did), wrapped or truncated to fit. */
 export function drawLabel(drawing: Drawing, row: MomentRow, place: number): Shape[] {
   const { run, layout, labels } = drawing;
-  const y = rowCentre(layout, place) + BASELINE;
+  const y = rowCenter(layout, place) + BASELINE;
   if (layout.lines !== undefined) return drawWrappedLabel(drawing, row, y);
   const { actor, words } = describeRow(run, row, labels);
   const { type = 'note' } = run.moments[row.main]?.event ?? {};
@@ -88,7 +88,7 @@ export function drawLandmarks(drawing: Drawing, [first, last]: readonly [number,
   let free = Infinity;
   return run.landmarks.toReversed().flatMap((place) => {
     const row = run.rows[place];
-    const y = rowCentre(layout, place);
+    const y = rowCenter(layout, place);
     if (!row || isQuiet(row) || place < first || place > last || y > free) return [];
     free = y - TEXT_HEIGHT;
     return [timeText(drawing, row, place), ...drawLabel(drawing, row, place)];

@@ -25,8 +25,8 @@ const HUE_COUNT = 6;
 export const hueClass = (key: number | undefined): string =>
   key === undefined ? '' : ` hue${((key % HUE_COUNT) + HUE_COUNT) % HUE_COUNT}`;
 
-export const colourClass = ({ run }: Drawing, moment: number): string =>
-  hueClass(run.colours[moment]);
+export const colorClass = ({ run }: Drawing, moment: number): string =>
+  hueClass(run.colors[moment]);
 
 /** Tags a shape with its event's index so it can be faded. Events with no node aren't tagged. */
 export function markMoment({ run }: Drawing, moment: number, shape: Shape): Shape {

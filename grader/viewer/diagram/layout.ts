@@ -80,5 +80,5 @@ export function packLayout(
 }
 
 /** The y coordinate of a row's center. */
-export const rowCentre = ({ rowHeight }: DiagramLayout, row: number): number =>
+export const rowCenter = ({ rowHeight }: DiagramLayout, row: number): number =>
   (row + 0.5) * rowHeight;

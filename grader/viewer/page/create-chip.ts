@@ -8,11 +8,11 @@ import { html, unseen } from './dom.ts';
  */
 export function createChip(
   className: string,
-  { text, colour, stage, title }: Chip,
+  { text, color, stage, title }: Chip,
   stages: LabView['stages'] = {},
 ): HTMLElement {
   const words = stage && (title ?? stages[stage]);
-  const style = `${className} ${stage ?? 'kept'}${hueClass(colour)}`;
+  const style = `${className} ${stage ?? 'kept'}${hueClass(color)}`;
   return html(
     'span',
     { class: style, title: title ?? words },

@@ -12,7 +12,7 @@ export function createStateCard(
   const { title, summary, badge, lines } = card;
   const condition = lane === 'down' || lane === 'paused' ? lane : summary;
   const head = html('h3', {}, title, html('span', { class: 'summary' }, condition));
-  if (badge) head.append(html('span', { class: `badge${hueClass(badge.colour)}` }, badge.text));
+  if (badge) head.append(html('span', { class: `badge${hueClass(badge.color)}` }, badge.text));
   const body = lines.map(({ name, chips }) =>
     html(
       'div',
@@ -25,12 +25,12 @@ export function createStateCard(
 }
 
 /** Creates the legend that explains the chip styles and colors. */
-export const createLegend = ({ stages, coloured }: LabView): HTMLElement =>
+export const createLegend = ({ stages, colored }: LabView): HTMLElement =>
   html(
     'div',
     { class: 'legend' },
     ...Object.entries(stages).map(([stage, text]) =>
       createChip('chip', { text, stage: stage as Stage }),
     ),
-    ...(coloured === undefined ? [] : [html('span', {}, `Each ${coloured} has its own color.`)]),
+    ...(colored === undefined ? [] : [html('span', {}, `Each ${colored} has its own color.`)]),
   );

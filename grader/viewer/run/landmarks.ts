@@ -13,13 +13,13 @@ const isLandmark = (event: TraceEvent): boolean =>
  * Finds the rows that help readers navigate a long run: faults, restarts, notes, failures, and the
  * first appearance of each color. In Raft, for example, a new color means a new term.
  */
-export function findLandmarks({ moments, colours }: RunHistory, rows: readonly Row[]): number[] {
-  const shownColours = new Set<number | undefined>([undefined]);
+export function findLandmarks({ moments, colors }: RunHistory, rows: readonly Row[]): number[] {
+  const shownColors = new Set<number | undefined>([undefined]);
   return rows.flatMap((row, place) => {
     if (isQuiet(row)) return [];
     const event = moments[row.main]?.event;
-    const isFirst = !shownColours.has(colours[row.main]);
-    for (const i of row.moments) shownColours.add(colours[i]);
+    const isFirst = !shownColors.has(colors[row.main]);
+    for (const i of row.moments) shownColors.add(colors[i]);
     return isFirst || (event && isLandmark(event)) ? [place] : [];
   });
 }

@@ -1,6 +1,6 @@
 import type { NodeId, TraceEvent } from '#harness';
 import { annotateTrace, type TimelineEvent } from '../../../labs/harness/timeline/history.ts';
-import type { ColourKey, LabView } from '../lab-view.ts';
+import type { ColorKey, LabView } from '../lab-view.ts';
 import type { RecordedRun } from '../run-document.ts';
 import { linkEvents, type EventLinks } from './event-links.ts';
 import { findMessageKinds } from './message-kinds.ts';
@@ -19,7 +19,7 @@ export type RunHistory = {
   /** Each event's message kind, if it involves a message. */
   readonly kinds: readonly (string | undefined)[];
   /** Each event's color key. */
-  readonly colours: readonly (ColourKey | undefined)[];
+  readonly colors: readonly (ColorKey | undefined)[];
   readonly proof: readonly ProofMoment[];
   /** The points where other runs diverge from this one. */
   readonly partings: readonly { readonly from: string; readonly moment: number }[];
@@ -63,7 +63,7 @@ export function createRunHistory(
     absentNodes: findAbsentNodes(moments, nodes),
     links,
     kinds: findMessageKinds(moments, links, view),
-    colours: moments.map(({ event }) => paint(event)),
+    colors: moments.map(({ event }) => paint(event)),
     proof: findProof(moments),
     partings: partings.map(({ from, event }) => ({
       from,

@@ -30,7 +30,7 @@ import {
 import { tags } from '@lezer/highlight';
 
 /** Uses the same CSS classes as the syntax highlighting in the notes. */
-const COLOURS = HighlightStyle.define([
+const COLORS = HighlightStyle.define([
   { tag: [tags.keyword, tags.atom], class: 'k' },
   { tag: [tags.string, tags.number], class: 's' },
   { tag: tags.comment, class: 'c' },
@@ -78,7 +78,7 @@ export const createCodeSetup = (isTabIndenting: () => boolean): Extension => [
   search({ top: true }),
   // Use the legacy mode: the full parser is 30 KB larger, and the type checker finds errors anyway.
   LANGUAGE,
-  syntaxHighlighting(COLOURS),
+  syntaxHighlighting(COLORS),
   EditorView.lineWrapping,
   EditorView.contentAttributes.of({ 'aria-describedby': 'tab-help' }),
   LEAVE_AFTER_ESCAPE,

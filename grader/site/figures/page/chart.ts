@@ -5,15 +5,15 @@ import type { Curve } from '../run/run-experiment.ts';
 export type DrawChart = (within: HTMLElement, curves: readonly Curve[]) => void;
 
 const HEIGHT = 260;
-const COLOURS = ['--hue1', '--hue2', '--hue3'];
+const COLORS = ['--hue1', '--hue2', '--hue3'];
 
 /** Draws a line chart that fills the container's width. The first series is the x-axis. */
 const drawChart: DrawChart = (within, [across, ...curves]) => {
   const style = getComputedStyle(within);
-  const colour = (name: string): string => style.getPropertyValue(name);
+  const color = (name: string): string => style.getPropertyValue(name);
   // Canvas doesn't support light-dark(), so have the browser compute the actual color.
   const resolve = (name: string): string => {
-    within.style.color = colour(name);
+    within.style.color = color(name);
     const resolved = getComputedStyle(within).color;
     within.style.color = '';
     return resolved;
@@ -31,7 +31,7 @@ const drawChart: DrawChart = (within, [across, ...curves]) => {
         { label: across?.name ?? '' },
         ...curves.map(({ name }, i) => ({
           label: name,
-          stroke: resolve(COLOURS[i] ?? '--ink'),
+          stroke: resolve(COLORS[i] ?? '--ink'),
           width: 2,
           points: { show: true },
         })),

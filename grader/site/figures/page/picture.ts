@@ -73,11 +73,11 @@ const isListed = ({ state, send }: Scene['flights'][number], { cuts }: Scene): b
   state === 'lost' ? !cuts.has(nameLink(send.node, send.to)) : state !== 'arrived';
 
 function createRow(flight: Scene['flights'][number], offers: readonly Offer[]): HTMLElement {
-  const { send, text, note, detail, colour, state } = flight;
+  const { send, text, note, detail, color, state } = flight;
   const words = [note, detail].filter(Boolean).join(', ');
   return html(
     'li',
-    { class: `${state}${hueClass(colour)}`, 'data-flight': keyOf(flight) },
+    { class: `${state}${hueClass(color)}`, 'data-flight': keyOf(flight) },
     html(
       'span',
       { class: 'words' },

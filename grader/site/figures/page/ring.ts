@@ -81,7 +81,7 @@ export class Ring {
       const { badge, isInCharge, hasTimer, alarm } = cards.find((one) => one.node === node) ?? {};
       const looks = [isInCharge && 'crowned', hasTimer && 'timed', alarm && 'harmed'];
       const names = stopped.get(node) ?? looks.filter(Boolean).join(' ');
-      const attributes = { class: `disc ${names}${hueClass(badge?.colour)}`, 'data-node': node };
+      const attributes = { class: `disc ${names}${hueClass(badge?.color)}`, 'data-node': node };
       const disc = html('span', attributes, node);
       return put(disc, placeNode(nodes, node));
     });
@@ -143,7 +143,7 @@ export class Ring {
 
   /** Creates a message's label, placed near the sender and on the outer side of the link. */
   #createLabel(nodes: readonly NodeId[], flight: Flight, place: number): HTMLElement {
-    const { send, text, note = '', colour, state } = flight;
+    const { send, text, note = '', color, state } = flight;
     const [from, to] = [placeNode(nodes, send.node), placeNode(nodes, send.to)];
     const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
     const { clientWidth: width, clientHeight: height } = this.element;
@@ -151,7 +151,7 @@ export class Ring {
     arrow.style.rotate = `${Math.atan2(dy * (height || 1), dx * (width || 1))}rad`;
     const letter = html(
       'span',
-      { class: `letter ${state}${hueClass(colour)}`, 'data-flight': keyOf(flight) },
+      { class: `letter ${state}${hueClass(color)}`, 'data-flight': keyOf(flight) },
       arrow,
       html('span', {}, html('b', {}, text), html('small', {}, state === 'flying' ? note : state)),
     );

@@ -39,8 +39,8 @@ export function readScene(
   const lanes = [...(run.moments[last]?.lanes ?? [])];
   const flights = findFlights(events, count, since).map((flight) => {
     const [text = '', ...detail] = describe(flight.send.message).split(' ');
-    const colour = run.colours[run.moments.findIndex(({ event }) => event === flight.send)];
-    return { ...flight, text, detail: detail.join(' '), colour };
+    const color = run.colors[run.moments.findIndex(({ event }) => event === flight.send)];
+    return { ...flight, text, detail: detail.join(' '), color };
   });
   return {
     nodes: run.nodes,

@@ -1,6 +1,6 @@
 /** Types for a snapshot of a cluster, as drawn in the cluster diagram. */
 import type { NodeId } from '#harness';
-import type { ColourKey, StateCard } from '../../../viewer/lab-view.ts';
+import type { ColorKey, StateCard } from '../../../viewer/lab-view.ts';
 import type { Flight } from './flights.ts';
 
 export type MessageLabel = {
@@ -10,7 +10,7 @@ export type MessageLabel = {
   readonly note?: string;
   /** Extra text that appears only in the message list. */
   readonly detail?: string;
-  readonly colour?: ColourKey | undefined;
+  readonly color?: ColorKey | undefined;
 };
 
 export type PictureCard = StateCard & {

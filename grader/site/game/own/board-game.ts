@@ -32,7 +32,7 @@ export class BoardGame {
   /** The lab's cards and sentences, made safe for a program's malformed data. */
   readonly #view: LabView<readonly string[]>;
   readonly #paint: Painter;
-  readonly #colours = new Map<number, number | undefined>();
+  readonly #colors = new Map<number, number | undefined>();
   readonly #cluster: ManualCluster;
   readonly #buttons: MoveButtons;
   readonly #referee: Referee;
@@ -68,8 +68,8 @@ export class BoardGame {
   #observe(event: TraceEvent): void {
     this.#referee.observe(event);
     this.#narration.push(...this.#view.follow([], event));
-    const colour = this.#paint(event);
-    if (event.type === 'send') this.#colours.set(event.id, colour);
+    const color = this.#paint(event);
+    if (event.type === 'send') this.#colors.set(event.id, color);
     if (event.type === 'save') this.#saves.push(event);
     if (event.type === 'deliver' && event.late && !this.#lab.routine?.includes(event.message))
       this.#narration.push(
@@ -235,15 +235,15 @@ export class BoardGame {
     }
   }
 
-  #label({ send: { id, message } }: Message): { text: string; detail: string; colour?: number } {
+  #label({ send: { id, message } }: Message): { text: string; detail: string; color?: number } {
     const { describe = describeMessage } = this.#context.kit.labels;
     const whole = describe(message);
     const text = this.#lab.nameMessage(message) ?? whole;
-    const colour = this.#colours.get(id);
+    const color = this.#colors.get(id);
     return {
       text,
       detail: whole.replace(text, '').replace('  ', ' ').trim(),
-      ...(colour && { colour }),
+      ...(color && { color }),
     };
   }
 

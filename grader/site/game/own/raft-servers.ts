@@ -58,7 +58,7 @@ export class RaftServers {
       to === saved ? [to, 'kept' as const] : [`${to}, not saved`, 'begun' as const];
     return {
       name: to === saved ? name : 'vote',
-      chips: [{ text: `for ${text}`, colour: term, stage }],
+      chips: [{ text: `for ${text}`, color: term, stage }],
     };
   }
 
@@ -68,7 +68,7 @@ export class RaftServers {
     if (!server) return { node, title: node, summary: '', lines: [] };
     const card = describeServer(node, server, (entry) => ({
       text: entry.command === null ? `no-op t${entry.term}` : nameEntry(entry),
-      colour: entry.term,
+      color: entry.term,
     }));
     const all = card.lines[0]?.chips ?? [];
     const chips = all.length > maxEntries ? [{ text: '…' }, ...all.slice(-maxEntries)] : all;

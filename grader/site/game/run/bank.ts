@@ -19,10 +19,10 @@ const readNumber = (message: Plain): number =>
 function describeMessage(message: Plain): MessageLabel {
   const number = readNumber(message);
   const text = (message as { kind: string }).kind === 'request' ? `Deposit ${AMOUNT}` : 'Done';
-  return { text, note: `#${number}`, colour: number };
+  return { text, note: `#${number}`, color: number };
 }
 
-const toChip = (number: number): Chip => ({ text: `#${number}`, colour: number, stage: 'kept' });
+const toChip = (number: number): Chip => ({ text: `#${number}`, color: number, stage: 'kept' });
 
 class BankTracker implements StateTracker {
   #balance = 0;
@@ -99,7 +99,7 @@ class BankTracker implements StateTracker {
     }
     const chips = answered.map((isDone, i): Chip => ({
       text: `#${i + 1}${isDone ? '' : ' waiting'}`,
-      colour: i + 1,
+      color: i + 1,
       stage: isDone ? 'done' : 'begun',
     }));
     return {

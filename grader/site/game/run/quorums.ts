@@ -28,8 +28,8 @@ const nameValue = (value: Plain | undefined): string => (value as string | null)
  * (a ballot's last digit is the proposer's number). Register values are colored by write number.
  */
 function paintValue(value: string | null | undefined): Chip {
-  const colour = Object.values(DRINKS).indexOf(value ?? '') + 1 || Number(value?.slice(1));
-  return { text: nameValue(value), ...(colour > 0 && { colour }) };
+  const color = Object.values(DRINKS).indexOf(value ?? '') + 1 || Number(value?.slice(1));
+  return { text: nameValue(value), ...(color > 0 && { color }) };
 }
 
 const paintSaved = (value: Fields['value']): Chip => ({ ...paintValue(value), stage: 'kept' });
@@ -37,11 +37,11 @@ const paintSaved = (value: Fields['value']): Chip => ({ ...paintValue(value), st
 function describeMessage(message: Plain): MessageLabel {
   const { kind, method, args, reply = {}, value } = message as Message;
   const about = (words: string, one: Fields['value'], note = ''): MessageLabel => {
-    const { text, colour } = paintValue(one);
-    return { text: `${words} ${text}`, note, colour };
+    const { text, color } = paintValue(one);
+    return { text: `${words} ${text}`, note, color };
   };
   const ballot = args?.ballot ?? reply.promised ?? 0;
-  const ofBallot = { note: `ballot ${ballot}`, colour: ballot % 10 };
+  const ofBallot = { note: `ballot ${ballot}`, color: ballot % 10 };
   if (kind === 'Decided') return about('Decided:', value);
   if (reply.refused) return { text: 'Refused', note: `I promised ${reply.refused}` };
   if (method === 'Prepare' && args) return { text: 'Promise me', ...ofBallot };
@@ -174,7 +174,7 @@ class QuorumTracker implements StateTracker {
         ],
       };
     const stage = disk.promised === promised ? 'kept' : 'begun';
-    const promise: Chip = { text: `ballot ${promised}`, colour: promised % 10, stage };
+    const promise: Chip = { text: `ballot ${promised}`, color: promised % 10, stage };
     return {
       ...card,
       lines: [

@@ -1,25 +1,25 @@
 import type { EventOf, NodeId, Plain } from '#harness';
 import { operationsIn, parseClientReply, parseClientRequest } from '#kit/lab4';
 import type { LogCell } from '../../../labs/lab3-raft/types.ts';
-import type { ColourKey, Painter } from '../../viewer/lab-view.ts';
+import type { ColorKey, Painter } from '../../viewer/lab-view.ts';
 import { isFields } from '../../kit/values.ts';
 import { configNumber } from './story/map-tracker.ts';
 import { parseStep } from './story/wire.ts';
 
 /** Colors a migration step, or a read or write of a configuration, by configuration number. */
-export function findCommandColour(command: Plain): ColourKey | undefined {
+export function findCommandColor(command: Plain): ColorKey | undefined {
   if (!isFields(command)) return undefined;
-  if (!knownColours.has(command)) {
-    knownColours.set(command, findStepNumber(command) ?? findConfigNumber(command));
+  if (!knownColors.has(command)) {
+    knownColors.set(command, findStepNumber(command) ?? findConfigNumber(command));
   }
-  return knownColours.get(command);
+  return knownColors.get(command);
 }
 
 /** Caches by identity: messages, saves and apply events all share one command object. */
-const knownColours = new WeakMap<object, ColourKey | undefined>();
+const knownColors = new WeakMap<object, ColorKey | undefined>();
 
 /** Finds a migration step in the skeleton's format, at any depth, and returns its `num`. */
-function findStepNumber(command: Plain): ColourKey | undefined {
+function findStepNumber(command: Plain): ColorKey | undefined {
   if (!isFields(command)) return undefined;
   const { step, num } = command;
   if (typeof step === 'string' && typeof num === 'number') return num;
@@ -29,7 +29,7 @@ function findStepNumber(command: Plain): ColourKey | undefined {
 }
 
 /** The configuration that a command reads or writes. */
-function findConfigNumber(command: Plain): ColourKey | undefined {
+function findConfigNumber(command: Plain): ColorKey | undefined {
   for (const { key } of operationsIn(command)) {
     const num = configNumber(key);
     if (num !== undefined) return num;
@@ -46,42 +46,42 @@ type Message = { readonly call?: number; readonly args?: Plain };
  */
 class ConfigPainter {
   /** The newest configuration that a node has read. */
-  readonly #known = new Map<NodeId, ColourKey>();
-  readonly #calls = new Map<number, ColourKey | undefined>();
+  readonly #known = new Map<NodeId, ColorKey>();
+  readonly #calls = new Map<number, ColorKey | undefined>();
   /** The color of the last request that each node received, as a fallback for its saves. */
-  readonly #asked = new Map<NodeId, ColourKey | undefined>();
+  readonly #asked = new Map<NodeId, ColorKey | undefined>();
 
-  #paintRequest(node: NodeId, message: Plain): ColourKey | undefined {
+  #paintRequest(node: NodeId, message: Plain): ColorKey | undefined {
     const entries = (message as { args?: Partial<LogCell> }).args?.entries;
-    if (Array.isArray(entries)) return findCommandColour(entries.at(-1)?.command ?? null);
+    if (Array.isArray(entries)) return findCommandColor(entries.at(-1)?.command ?? null);
     const request = parseClientRequest(message);
     const about = request && configNumber(request.args.operation.key);
     return parseStep(message)?.args.num ?? about ?? this.#known.get(node);
   }
 
-  paintSend({ node, message }: EventOf<'send'>): ColourKey | undefined {
+  paintSend({ node, message }: EventOf<'send'>): ColorKey | undefined {
     const { call = -1, args } = (message ?? {}) as Message;
     if (args === undefined) return this.#calls.get(call);
-    const colour = this.#paintRequest(node, message);
-    this.#calls.set(call, colour);
-    return colour;
+    const color = this.#paintRequest(node, message);
+    this.#calls.set(call, color);
+    return color;
   }
 
-  paintDelivery({ node, message }: EventOf<'deliver'>): ColourKey | undefined {
+  paintDelivery({ node, message }: EventOf<'deliver'>): ColorKey | undefined {
     const { call = -1, args } = (message ?? {}) as Message;
-    const colour = this.#calls.get(call);
-    if (args !== undefined) this.#asked.set(node, colour);
+    const color = this.#calls.get(call);
+    if (args !== undefined) this.#asked.set(node, color);
     const found = parseClientReply(message)?.reply;
     const isConfig = found?.status === 'ok' && found.answer?.startsWith('{') === true;
-    if (isConfig && colour !== undefined)
-      this.#known.set(node, Math.max(colour, this.#known.get(node) ?? 0));
-    return colour;
+    if (isConfig && color !== undefined)
+      this.#known.set(node, Math.max(color, this.#known.get(node) ?? 0));
+    return color;
   }
 
-  paintSave({ node, cells }: EventOf<'save' | 'durable'>): ColourKey | undefined {
+  paintSave({ node, cells }: EventOf<'save' | 'durable'>): ColorKey | undefined {
     const { entries } = (cells['log'] ?? {}) as Partial<LogCell>;
     const newest = Array.isArray(entries) ? entries.at(-1)?.command : undefined;
-    return newest === undefined ? undefined : (findCommandColour(newest) ?? this.#asked.get(node));
+    return newest === undefined ? undefined : (findCommandColor(newest) ?? this.#asked.get(node));
   }
 }
 
@@ -98,7 +98,7 @@ export function createPainter(): Painter {
         return painter.paintSave(event);
       case 'probe':
         return event.name === 'apply'
-          ? findCommandColour((event.data as { readonly command: Plain }).command)
+          ? findCommandColor((event.data as { readonly command: Plain }).command)
           : undefined;
       default:
         return undefined;

@@ -69,7 +69,7 @@ function contrast(one: string, other: string): number {
   return (high + 0.05) / (low + 0.05);
 }
 
-const CSS = fs.readFileSync(path.join(ROOT, 'grader/viewer/page/colours.css'), 'utf8');
+const CSS = fs.readFileSync(path.join(ROOT, 'grader/viewer/page/colors.css'), 'utf8');
 const SCHEMES = ['light', 'dark'].map((scheme, i) => ({
   scheme,
   find: (name: string) =>
