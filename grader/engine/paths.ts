@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '../kit/manifest.ts';
+import { toPosixPath } from './base/to-posix-path.ts';
 import { ROOT, WORKSPACE } from './roots.ts';
 
 export { packageFolder, ROOT, WORKSPACE } from './roots.ts';
@@ -16,8 +17,7 @@ export const PUZZLES_FOLDER = path.join(GRADES_FOLDER, 'fix');
 export const ANSWERS_FOLDER = path.join(GRADES_FOLDER, 'answers');
 
 /** Converts an absolute path to the workspace-relative form that reports show. */
-export const displayPath = (file: string): string =>
-  path.relative(WORKSPACE, file).split(path.sep).join('/');
+export const displayPath = (file: string): string => toPosixPath(path.relative(WORKSPACE, file));
 
 /** The inverse of `displayPath`. Paths in grader/ and solutions/ fall back to the course root. */
 export function resolveDisplayPath(file: string): string {

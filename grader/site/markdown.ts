@@ -1,5 +1,6 @@
 import { unescape } from 'node:querystring';
 import MarkdownIt from 'markdown-it';
+import { normalizeLineEnds } from '../engine/base/normalize-line-ends.ts';
 
 const markdown = new MarkdownIt({ html: true });
 export type Token = ReturnType<typeof markdown.parse>[number];
@@ -28,7 +29,7 @@ export type MarkdownPage = {
 };
 
 export function parsePage(source: string): MarkdownPage {
-  const text = source.replaceAll('\r\n', '\n');
+  const text = normalizeLineEnds(source);
   const block = /^---\n([\s\S]*?\n)?---\n/.exec(text);
   // Replace the front matter with blank lines to preserve line numbers.
   const blank = '\n'.repeat((block?.[0].split('\n').length ?? 1) - 1);

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
+import { toPosixPath } from '../engine/base/to-posix-path.ts';
 import { listWrittenNames } from '../engine/install/list-folder.mjs';
 import { isInside } from '../engine/loader/find-file.ts';
 import type { SiteFiles } from './build-site.ts';
@@ -37,7 +38,7 @@ function recognizeBuild(site: string): string[] {
   const assets = path.join(site, 'assets');
   if (!fs.existsSync(assets)) return [];
   const inAssets = listWrittenNames(assets, { recursive: true }).map(
-    (name) => `assets/${name.replaceAll(path.sep, '/')}`,
+    (name) => `assets/${toPosixPath(name)}`,
   );
   const names = [...listWrittenNames(site), ...inAssets].filter((name) => isSiteFile(site, name));
   const read = (name: string): string => fs.readFileSync(path.join(site, name), 'utf8');

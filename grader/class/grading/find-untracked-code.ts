@@ -5,6 +5,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { BuildFailure, BuildResult, Metafile, Plugin } from 'esbuild';
+import { toPosixPath } from '../../engine/base/to-posix-path.ts';
 import { isCode } from '../../engine/install/locate-file.ts';
 import { quotePath } from '../../engine/loader/host-bundle.ts';
 import { runBundler } from '../../engine/loader/run-bundler.ts';
@@ -115,9 +116,7 @@ export async function findUntrackedCode(
 ): Promise<UntrackedCode | undefined> {
   const coverage = await readCoverage(suite);
   const showPath = (file: string): string =>
-    path
-      .relative(suite && coverage.inSuite.has(file) ? suite.folder : ROOT, file)
-      .replaceAll(path.sep, '/');
+    toPosixPath(path.relative(suite && coverage.inSuite.has(file) ? suite.folder : ROOT, file));
 
   let metafile: Metafile;
   try {

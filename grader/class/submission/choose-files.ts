@@ -1,5 +1,6 @@
 /** Selects the files to grade: those that the assignment asks for, and everything they import. */
 import path from 'node:path';
+import { toPosixPath } from '../../engine/base/to-posix-path.ts';
 import { listCandidates } from '../../engine/loader/find-file.ts';
 import { locateImport } from '../../engine/loader/locate-import.ts';
 import { decodeSource } from '../../engine/loader/plain-file.ts';
@@ -141,7 +142,7 @@ function listImports(lab: Lab, file: string, text: string, budget: UploadBudget)
     const location = locateImport(specifier, `${lab.folder}/${path.posix.dirname(file)}`);
     if (location?.folder !== lab.folder) return [];
     return listCandidates(location.name)
-      .map((name) => name.replaceAll(path.sep, '/').normalize())
+      .map((name) => toPosixPath(name).normalize())
       .filter((name) => isSource(name) && !lab.given.includes(name));
   });
 }

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { toPosixPath } from '../../engine/base/to-posix-path.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { resolveTypedPath } from './typed-path.ts';
 import { listFolder } from '../../engine/install/list-folder.mjs';
@@ -15,7 +16,7 @@ function expandPattern(typed: string): TypedFile[] {
   return entries
     .filter((entry) => entry.stats.isFile() && pattern.test(entry.name))
     .map(({ name }) => ({
-      name: path.posix.join(path.dirname(typed).replaceAll(path.sep, '/'), name),
+      name: path.posix.join(toPosixPath(path.dirname(typed)), name),
       file: path.join(folder, name),
     }))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));

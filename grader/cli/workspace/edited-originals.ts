@@ -1,6 +1,7 @@
 /** Tells an instructor how to hand out their edits to skeletons and given files. */
 import path from 'node:path';
-import { normalizeLineEnds, readPlainFile } from '../../engine/loader/plain-file.ts';
+import { normalizeLineEnds } from '../../engine/base/normalize-line-ends.ts';
+import { readPlainFile } from '../../engine/loader/plain-file.ts';
 import { findOriginal } from '../../engine/loader/skeletons.ts';
 import { ROOT } from '../../engine/paths.ts';
 import type { Lab } from '../../labs/index.ts';

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
+import { normalizeLineEnds } from '../../engine/base/normalize-line-ends.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { RECORD_FILE } from '../../engine/install/places.mjs';
 import { ROOT } from '../../engine/paths.ts';
@@ -50,9 +51,7 @@ export type FileKind = WorkspaceRecord['files'][string]['kind'];
 /** Hashes a file, normalizing the line endings in text, since editors and git may change them. */
 export function hashFile(bytes: Buffer): string {
   const isText = !bytes.includes(0);
-  const same = isText
-    ? Buffer.from(bytes.toString('latin1').replaceAll('\r\n', '\n'), 'latin1')
-    : bytes;
+  const same = isText ? Buffer.from(normalizeLineEnds(bytes.toString('latin1')), 'latin1') : bytes;
   return createHash('sha256').update(same).digest('hex');
 }
 

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '../../kit/manifest.ts';
-import { normalizeLineEnds } from '../loader/plain-file.ts';
+import { normalizeLineEnds } from '../base/normalize-line-ends.ts';
 import { ANSWERS_FOLDER } from '../paths.ts';
 import { writeFileAtomic } from '../saved/write-file-atomic.ts';
 import { buildPrograms, readGivenFiles, type ProgramFiles } from './answers.ts';

@@ -1,9 +1,9 @@
 /** Reads the worked answers. Each one changes the program that the previous one left. */
 import path from 'node:path';
 import type { Lab, Part } from '../../kit/manifest.ts';
+import { normalizeLineEnds } from '../base/normalize-line-ends.ts';
 import { UsageError } from '../base/usage-error.ts';
 import { hasSolution, readCourseSources } from '../install/course-sources.ts';
-import { normalizeLineEnds } from '../loader/plain-file.ts';
 import { findSkeleton, listReleasedTexts, readGivenFile } from '../loader/skeletons.ts';
 import { solutionFolder } from '../paths.ts';
 import { applyPage, listDiffBlocks, parseAnswerPage, type AnswerPage } from './answer-page.ts';

@@ -5,6 +5,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { STRING_OR_COMMENT } from '../base/string-or-comment.ts';
+import { toPosixPath } from '../base/to-posix-path.ts';
 import { ROOT } from '../paths.ts';
 import { listWrittenNames } from './list-folder.mjs';
 import { isCode } from './locate-file.ts';
@@ -38,7 +39,7 @@ const isFile = (file: string): boolean => readStats(file)?.isFile() ?? false;
 function listFilesIn(folder: string): string[] {
   if (!readStats(folder)?.isDirectory()) return [];
   return listWrittenNames(path.join(ROOT, folder), { recursive: true })
-    .map((name) => path.posix.join(folder, name.replaceAll(path.sep, '/')))
+    .map((name) => path.posix.join(folder, toPosixPath(name)))
     .filter((file) => !/\/(\.|node_modules\/)/.test(file) && isFile(file));
 }
 

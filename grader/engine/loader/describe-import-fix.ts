@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { toPosixPath } from '../base/to-posix-path.ts';
 import { SEE_LANGUAGE_PAGE } from '../language/refusal.ts';
 import type { Dependencies, ProgramFolder } from './program-folder.ts';
 import { findGivenName } from './resolve-import.ts';
@@ -36,7 +37,7 @@ export function describeImportFix(
 ): string {
   if (!COURSE_IMPORT.test(specifier)) return PACKAGE_RULE;
   const { root = from, given } = owner ?? {};
-  const up = path.relative(from, path.dirname(root)).replaceAll(path.sep, '/');
+  const up = toPosixPath(path.relative(from, path.dirname(root)));
   const suggestion = suggestImport(specifier, up, lower);
   if (suggestion !== undefined) return suggestion;
   const labImports = Object.keys(lower).map((lab) => ` and #${lab}`);

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
+import { toPosixPath } from '../base/to-posix-path.ts';
 import { findKeptBundle, keepBundle, markUsed } from './kept-bundle.mjs';
 import { runBundler } from './run-bundler.ts';
 import { listReadFiles, useOriginals } from './use-originals.mjs';
@@ -114,7 +115,7 @@ export async function bundlePrograms(
   return folder;
 }
 
-export const quotePath = (file: string): string => JSON.stringify(file.split(path.sep).join('/'));
+export const quotePath = (file: string): string => JSON.stringify(toPosixPath(file));
 
 /**
  * Generates a host's entry module from a lab's name and a map from scenario ID to file.

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { toPosixPath } from '../base/to-posix-path.ts';
 
 /** The place in `labs/` that an import names. */
 export type LabLocation = {
@@ -23,7 +24,7 @@ const IN_LABS = new RegExp(`^(|${PACKAGE}|\\.\\./(?:.*/)?)(?<!/grader/)labs/([^/
 export function locateImport(specifier: string, from: string): LabLocation | undefined {
   const start = specifier.startsWith('.') ? `labs/${from}` : 'node_modules';
   const plain = specifier.replaceAll('\\', '/').replace(/^#course\//, 'partial-failure/');
-  const target = path.join(start, plain).replaceAll(path.sep, '/');
+  const target = toPosixPath(path.join(start, plain));
   const [, top = '', folder, name = ''] = IN_LABS.exec(target) ?? [];
   return folder === undefined ? undefined : { folder, name, isInPackage: top.endsWith(PACKAGE) };
 }

@@ -1,8 +1,10 @@
 /** Finds and reports a student's changes to the given files, which grading ignores. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { normalizeLineEnds } from '../base/normalize-line-ends.ts';
+import { toPosixPath } from '../base/to-posix-path.ts';
 import { displayPath, WORKSPACE } from '../paths.ts';
-import { normalizeLineEnds, readPlainFile } from './plain-file.ts';
+import { readPlainFile } from './plain-file.ts';
 import type { ProgramFolder } from './program-folder.ts';
 import { isOriginalText, readGivenFile } from './skeletons.ts';
 
@@ -29,7 +31,7 @@ export const listReplacedFiles = (programs: readonly ProgramFolder[]): string[] 
         .filter((name) => isChanged(path.join(root, name), `labs/${given?.folder}/${name}`))
         .map((name) => path.relative(programs[0]?.givenFolder ?? '', path.join(root, name))),
     )
-    .map((file) => file.replaceAll(path.sep, '/'));
+    .map(toPosixPath);
 
 /** @param entry the program's `index.ts`. Pass it to add how to restore a file in `labs/`. */
 export function describeReplacedFiles(files: readonly string[], entry?: string): string[] {

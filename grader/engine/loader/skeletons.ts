@@ -4,8 +4,9 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import { normalizeLineEnds } from '../base/normalize-line-ends.ts';
 import { ROOT } from '../paths.ts';
-import { normalizeLineEnds, readPlainFile } from './plain-file.ts';
+import { readPlainFile } from './plain-file.ts';
 
 export type OriginalKind = 'skeletons' | 'given';
 

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
+import { toPosixPath } from '../base/to-posix-path.ts';
 import { GraderFault } from '../faults/grader-fault.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import { findFileWithOtherCase, findSuppliedFile, isInside } from './find-file.ts';
@@ -44,7 +45,7 @@ export function useSkeletons(programs: readonly ProgramFolder[], missing: string
         const text = findSkeleton(skeleton);
         if (text === undefined) throw new GraderFault(describeMissingSkeleton(skeleton));
         substitutes.set(file, text);
-        missing.push(path.relative(programs[0]?.root ?? '', file).replaceAll(path.sep, '/'));
+        missing.push(toPosixPath(path.relative(programs[0]?.root ?? '', file)));
         return { path: file };
       });
       hooks.onLoad({ filter: /.*/ }, ({ path: file }) => {

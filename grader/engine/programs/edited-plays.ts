@@ -3,9 +3,10 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import { normalizeLineEnds } from '../base/normalize-line-ends.ts';
 import { listWrittenNames } from '../install/list-folder.mjs';
 import type { Lab } from '../../kit/manifest.ts';
-import { normalizeLineEnds, readPlainFile } from '../loader/plain-file.ts';
+import { readPlainFile } from '../loader/plain-file.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
 import { checksumText } from './provided-files.ts';
 

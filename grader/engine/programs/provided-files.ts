@@ -5,9 +5,11 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { normalizeLineEnds } from '../base/normalize-line-ends.ts';
+import { toPosixPath } from '../base/to-posix-path.ts';
 import { listWrittenNames } from '../install/list-folder.mjs';
 import { listLabFiles } from './dependency-labs.ts';
-import { normalizeLineEnds, readPlainFile } from '../loader/plain-file.ts';
+import { readPlainFile } from '../loader/plain-file.ts';
 import { RESTORE_COMMAND } from '../loader/replaced-files.ts';
 import { listReleasedTexts } from '../loader/skeletons.ts';
 import { ROOT, WORKSPACE } from '../paths.ts';
@@ -25,7 +27,7 @@ function listProvidedFiles(labs: readonly Lab[]): string[] {
   const given = labs.flatMap((lab) => lab.given.map((file) => `labs/${lab.folder}/${file}`));
   const harness = listWrittenNames(path.join(ROOT, HARNESS), { recursive: true })
     .filter((file) => file.endsWith('.ts'))
-    .map((file) => `${HARNESS}/${file.split(path.sep).join('/')}`);
+    .map((file) => `${HARNESS}/${toPosixPath(file)}`);
   return [...given, ...harness].toSorted();
 }
 

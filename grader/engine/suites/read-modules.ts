@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Message, Note } from 'esbuild';
+import { toPosixPath } from '../base/to-posix-path.ts';
 import { isInside } from '../loader/find-file.ts';
 import { bundlePrograms, quotePath } from '../loader/host-bundle.ts';
 import { ROOT } from '../paths.ts';
@@ -12,7 +13,7 @@ export type SuiteModule = { readonly exports: object } | { readonly problem: str
 
 /** Formats a location relative to the suite's folder, such as "scenarios/3a-mine.ts:12". */
 export const formatPlace = (folder: string, file: string, line?: number): string =>
-  path.relative(folder, file).split(path.sep).join('/') + (line === undefined ? '' : `:${line}`);
+  toPosixPath(path.relative(folder, file)) + (line === undefined ? '' : `:${line}`);
 
 function describeBuildError(folder: string, { text, location }: Message): string {
   if (!location) return text;

@@ -1,3 +1,4 @@
+import { normalizeLineEnds } from '../../engine/base/normalize-line-ends.ts';
 import { LABS } from '../../labs/index.ts';
 import {
   findRecordProblems,
@@ -14,7 +15,7 @@ export async function checkMutants(tree: FileTree, fix: boolean): Promise<Proble
   const problems = all.flatMap(findRecordProblems);
   const summary = formatSummary(all);
   const written = tree.files.includes(SUMMARY_FILE) ? tree.read(SUMMARY_FILE) : '';
-  if (written.replaceAll('\r\n', '\n') === summary) return problems;
+  if (normalizeLineEnds(written) === summary) return problems;
   if (fix) tree.write(SUMMARY_FILE, summary);
   else
     problems.push({

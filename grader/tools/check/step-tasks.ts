@@ -1,4 +1,5 @@
 /** Checks that each step's section repeats the task and the command from its row in the table. */
+import { normalizeLineEnds } from '../../engine/base/normalize-line-ends.ts';
 import { headingAnchor } from '../../site/markdown.ts';
 import { TASK_LABEL } from '../../site/step-tasks.ts';
 import type { Problem } from './problem.ts';
@@ -40,7 +41,7 @@ export function checkStepTasks(tree: FileTree, fix: boolean): Problem[] {
   return tree.files.flatMap((file) => {
     const lab = ASSIGNMENT.exec(file)?.[1];
     if (lab === undefined) return [];
-    const original = tree.read(file).replaceAll('\r\n', '\n');
+    const original = normalizeLineEnds(tree.read(file));
     const problems: Problem[] = [];
     let updated = original;
     for (const row of original.matchAll(STEP_ROW)) {

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import type { Plugin } from 'vitest/config';
+import { toPosixPath } from '../../engine/base/to-posix-path.ts';
 import { OPEN_TEST, rewriteImports } from '../../engine/open-tests/rewrite-imports.ts';
 
 const RUNNER = path.join(import.meta.dirname, '../../engine/open-tests/table-runner.ts');
@@ -13,7 +14,7 @@ export const allowMissingHelpers = (folder?: string): Plugin => ({
   enforce: 'pre',
   transform(text, id) {
     if (!OPEN_TEST.test(id)) return undefined;
-    const loader = { name: 'importForTest', from: RUNNER.replaceAll(path.sep, '/') } as const;
+    const loader = { name: 'importForTest', from: toPosixPath(RUNNER) } as const;
     return { code: rewriteImports(text, id, folder ?? path.dirname(id), loader), map: null };
   },
 });

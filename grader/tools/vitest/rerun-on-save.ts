@@ -1,6 +1,7 @@
 import path from 'node:path';
 import type { Plugin } from 'vitest/config';
 import type { Vitest } from 'vitest/node';
+import { toPosixPath } from '../../engine/base/to-posix-path.ts';
 import { isTestFile } from '../../engine/open-tests/test-file.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { TestedProgram } from '../../labs/tested-program.ts';
@@ -10,7 +11,7 @@ const SCRIPT = /\/[^./][^/]*\.[cm]?[jt]s$/;
 
 /** Vite uses forward slashes even on Windows. */
 const isInFolder = (file: string, folder: string): boolean =>
-  file.replaceAll(path.sep, '/').startsWith(`${folder.replaceAll(path.sep, '/')}/`);
+  toPosixPath(file).startsWith(`${toPosixPath(folder)}/`);
 
 /** Returns the files that import `file`, directly or through other files. */
 function findImporters({ projects }: Vitest, file: string): Set<string | null> {

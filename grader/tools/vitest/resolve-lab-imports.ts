@@ -1,5 +1,6 @@
 import path from 'node:path';
 import type { Plugin } from 'vitest/config';
+import { toPosixPath } from '../../engine/base/to-posix-path.ts';
 import { locateImport } from '../../engine/loader/locate-import.ts';
 import { ROOT } from '../../engine/roots.ts';
 import type { TestedProgram } from '../../labs/tested-program.ts';
@@ -12,7 +13,7 @@ const ALIAS_IMPORT = /(\{(?![^}]*\bstart\b)[^{}]*\}\s*from\s*)['"]#(lab\d)['"]/g
 
 /** Matches `LAB_FILE`, as if the tested program were in its lab's folder. */
 function matchLabFile(file: string, tested: TestedProgram | undefined): readonly string[] {
-  const own = tested && `${path.dirname(tested.entry).replaceAll(path.sep, '/')}/`;
+  const own = tested && `${toPosixPath(path.dirname(tested.entry))}/`;
   const inLabs =
     own && file.startsWith(own) ? `/labs/${tested.lab.folder}/${file.slice(own.length)}` : file;
   return LAB_FILE.exec(inLabs) ?? [];

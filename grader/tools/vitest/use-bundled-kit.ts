@@ -8,6 +8,7 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import type { ParsedStack } from 'vitest';
 import type { Plugin } from 'vitest/config';
+import { toPosixPath } from '../../engine/base/to-posix-path.ts';
 import { openCourseBundle } from '../../engine/loader/course-bundle.mjs';
 import { readPlainFile } from '../../engine/loader/plain-file.ts';
 import { ROOT } from '../../engine/roots.ts';
@@ -77,12 +78,12 @@ export function useBundledKit(): Plugin {
       needsSources = config.watch || config.inspector.enabled || inspector.url() !== undefined;
     },
     async load(id) {
-      const entry = path.relative(ROOT, id).replaceAll(path.sep, '/');
+      const entry = toPosixPath(path.relative(ROOT, id));
       if (needsSources || !entries.includes(entry)) return undefined;
       const folder = await (bundling ??= openKitBundle(entries));
       if (folder === undefined) return undefined;
       const file = path.join(folder, entry.replace(/\.ts$/, '.mjs'));
-      const quoted = JSON.stringify(file.replaceAll(path.sep, '/'));
+      const quoted = JSON.stringify(toPosixPath(file));
       // vitest still treats this module as its own, so `vi.mock` and `vi.spyOn` work on it.
       return `export ${entry === RUNNER ? '{ default }' : '*'} from ${quoted};`;
     },

@@ -25,6 +25,7 @@ import {
   type SavedSuite,
 } from '../../../class/term/ledger.ts';
 import { relativeToTable } from '../../../class/term/open-session.ts';
+import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import type { CustomSuite } from '../../../engine/suites/load-suite.ts';
 import { readVersionedInputs } from '../../../engine/suites/outside-inputs.ts';
@@ -67,7 +68,7 @@ type SavedTable = {
 async function describeSuite(suite: CustomSuite, savedPath: string): Promise<SavedSuite> {
   const texts = [...(await readSuiteFiles(suite))].map(([file, bytes]) => [
     file,
-    bytes.toString('latin1').replaceAll('\r\n', '\n'),
+    normalizeLineEnds(bytes.toString('latin1')),
   ]);
   const custom = suite.entries.filter(({ isBuiltIn }) => !isBuiltIn);
   const scenarios = (custom.length > 0 ? custom : suite.entries).map(({ id }) => id);

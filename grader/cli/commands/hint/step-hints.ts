@@ -1,4 +1,6 @@
 /** Extracts the collapsed hints from a lab's README as plain text. */
+import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
+
 const NOTE_LINK = /\[([^\]]*)\]\(\.\.\/\.\.\/(notes\/[^)]*)\)/g;
 
 const stripMarkup = (text: string): string =>
@@ -22,7 +24,7 @@ const toParagraphs = (text: string): string[] =>
 export function readStepHints(readme: string, step: string): Hint[] {
   const start = readme.indexOf(`<details><summary><b>${step}</b>`);
   if (start < 0) return [];
-  const [all = ''] = readme.slice(start).replaceAll('\r\n', '\n').split('</details>');
+  const [all = ''] = normalizeLineEnds(readme.slice(start)).split('</details>');
   const [question = '', ...others] = all.split('<details><summary>').slice(1);
   return [
     { title: 'A question', paragraphs: toParagraphs(question.replace(/^<b>\w+<\/b> /, '')) },

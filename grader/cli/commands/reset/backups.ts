@@ -2,8 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { ProgramFiles } from '../../../engine/answers/answers.ts';
+import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
 import { quoteForShell } from '../../../engine/base/quote-for-shell.ts';
-import { normalizeLineEnds, readPlainFile } from '../../../engine/loader/plain-file.ts';
+import { toPosixPath } from '../../../engine/base/to-posix-path.ts';
+import { readPlainFile } from '../../../engine/loader/plain-file.ts';
 import { displayPath } from '../../../engine/paths.ts';
 import { listLabFiles } from '../../../engine/programs/dependency-labs.ts';
 import { listProgramFiles } from '../../../engine/saved/pass-record.ts';
@@ -26,9 +28,7 @@ function readText(file: string): string {
 /** Reads the lab's program, without its given files. `root` is the workspace or a backup. */
 export function readLabFiles({ lab, programs }: CourseTexts, root: string): ProgramFiles {
   const folder = path.join(root, 'labs', lab.folder);
-  const found = listProgramFiles(folder).map((file) =>
-    path.relative(folder, file).replaceAll(path.sep, '/'),
-  );
+  const found = listProgramFiles(folder).map((file) => toPosixPath(path.relative(folder, file)));
   // Ask for our own names too: one may be a folder, or on some systems a file such as `Log.ts`.
   const ours = programs.flatMap((program) => [...program.keys()]);
   const taken = [...new Set(ours)].filter((file) => fs.existsSync(path.join(folder, file)));

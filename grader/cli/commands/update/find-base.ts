@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
 import type { FetchedCourse } from './fetch-course.ts';
 import { isPlainPath } from './finish-update.mjs';
 
@@ -13,7 +14,7 @@ export const findSharedCommit = ({ repository, commit, isStudentRepository }: Fe
 function hashAsBlob(file: string): string[] {
   try {
     const bytes = fs.readFileSync(file).toString('latin1');
-    return [bytes, bytes.replaceAll('\r\n', '\n')].map((text) =>
+    return [bytes, normalizeLineEnds(bytes)].map((text) =>
       createHash('sha1').update(`blob ${text.length}\0${text}`, 'latin1').digest('hex'),
     );
   } catch {

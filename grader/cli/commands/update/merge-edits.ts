@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
 import { CHECKSUMS_FILE } from '../../../engine/programs/provided-files.ts';
 import type { CourseChange } from './course-update.ts';
 import type { Repository } from './repository.ts';
@@ -34,7 +35,7 @@ export function mergeEdits(
   // Latin-1 preserves the bytes, whatever their encoding.
   const sides = [edited, before, after].map((content, index) => {
     const side = path.join(tempFolder, `side-${index}`);
-    fs.writeFileSync(side, content.toString('latin1').replaceAll('\r\n', '\n'), 'latin1');
+    fs.writeFileSync(side, normalizeLineEnds(content.toString('latin1')), 'latin1');
     return side;
   });
   const { status, stdout } = repository.start(['merge-file', '--stdout', ...sides]);

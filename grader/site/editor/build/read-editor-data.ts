@@ -2,6 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { hashText } from '../../../../labs/harness/data/random.ts';
+import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
+import { toPosixPath } from '../../../engine/base/to-posix-path.ts';
 import { readPlainFile } from '../../../engine/loader/plain-file.ts';
 import {
   findOriginal,
@@ -18,7 +20,7 @@ import { findPlayUrls } from '../../play-urls.ts';
 import type { EditorData, EditorLab, Files } from '../editor-data.ts';
 import { isTestOrPlay, isSource } from '../work/file-names.ts';
 
-const normalize = (text: string): string => text.replaceAll('\r\n', '\n').replace(/^\uFEFF/, '');
+const normalize = (text: string): string => normalizeLineEnds(text).replace(/^\uFEFF/, '');
 
 /** Reads a file's original text. The copy in the lab folder may contain someone's solution. */
 function readOriginal(file: string): string {
@@ -48,7 +50,7 @@ export function readOwnFiles(lab: Lab): [string, string][] {
   const folder = labFolder(lab);
   const all = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true }) : [];
   const files = all
-    .map((name) => String(name).replaceAll(path.sep, '/'))
+    .map((name) => toPosixPath(String(name)))
     .filter((name) => isSource(name) && !isTestOrPlay(name) && !lab.given.includes(name))
     .filter((name) => !/(^|\/)(\.|node_modules\/)/.test(name))
     .flatMap((name): [string, string][] => {

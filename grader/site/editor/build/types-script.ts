@@ -1,6 +1,7 @@
 /** Generates the type checker worker's source, using the same compiler options as `labs/`. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { toPosixPath } from '../../../engine/base/to-posix-path.ts';
 import { listWrittenNames } from '../../../engine/install/list-folder.mjs';
 import { findOriginal } from '../../../engine/loader/skeletons.ts';
 import { packageFolder, ROOT } from '../../../engine/paths.ts';
@@ -26,7 +27,7 @@ function readLibraries(wanted: readonly string[], packages: string): Entry[] {
 
 function readHarness(): Entry[] {
   const own = listWrittenNames(path.join(ROOT, 'labs/harness'), { recursive: true })
-    .map((name) => `labs/harness/${name.replaceAll(path.sep, '/')}`)
+    .map((name) => `labs/harness/${toPosixPath(name)}`)
     .filter((file) => file.endsWith('.ts') && !/\/real\/|\.test\.ts$/.test(file))
     .toSorted();
   const node = packageFolder('@types/node');

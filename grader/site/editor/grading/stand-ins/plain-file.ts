@@ -2,8 +2,6 @@ import type { Stats } from 'node:fs';
 import { findFileProblem, type PlainFile } from '../../../../engine/loader/plain-file.ts';
 import { existsSync, readFileSync, statSync } from './fs.ts';
 
-export { normalizeLineEnds } from '../../../../engine/loader/plain-file.ts';
-
 export function readPlainFile(file: string): PlainFile {
   const problem = findFileProblem(existsSync(file) ? (statSync(file) as Stats) : undefined);
   return problem === undefined ? { text: readFileSync(file) } : { problem };
