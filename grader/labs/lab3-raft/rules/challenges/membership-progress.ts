@@ -62,17 +62,17 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     if (!this.#isQuiet(at, proposed.term)) return;
     this.context.after(MAX_WAIT_MS, () => {
       if (!this.#isQuiet(at, proposed.term) || !server.isUp || server.life !== life) return;
-      const now = this.#newest(server);
+      const current = this.#newest(server);
       // A leader that has removed itself no longer has to make progress.
-      if (!now.servers.includes(server.id)) return;
-      const members = now.servers.filter((id) => servers.includes(id));
+      if (!current.servers.includes(server.id)) return;
+      const members = current.servers.filter((id) => servers.includes(id));
       const awake = members
         .map((id) => this.facts.server(id))
         .filter((one) => one.isAwake && one.awakeSince <= at);
-      const running = now.servers.filter((id) => this.facts.server(id).isAwake);
-      if (running.length < majoritySize(now)) return;
+      const running = current.servers.filter((id) => this.facts.server(id).isAwake);
+      if (running.length < majoritySize(current)) return;
       const behind = awake.find((one) => one.lastApplied < proposed.index);
-      if (behind) this.#reportBehind(behind, awake, now, accepted);
+      if (behind) this.#reportBehind(behind, awake, current, accepted);
     });
   }
 
