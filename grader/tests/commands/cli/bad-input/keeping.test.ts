@@ -95,10 +95,11 @@ test("a failure to write the host bundle isn't blamed on the student", async () 
 });
 
 test('an unexpected error is saved for a bug report, and exits with 2', async () => {
-  const kit = 'grader/labs/lab1-rpc/story/index.ts';
-  const before = course.read(kit);
-  course.write(kit, `throw new Error('not today');\n${before}`);
+  const file = 'grader/cli/commands/grade/exit-code.ts';
+  const before = course.read(file);
+  course.write(file, `throw new Error('not today');\n${before}`);
   const { code, out } = await course.run(['grade', 'lab1a']);
+  course.write(file, before);
   expect(wrapText(out, 80)).toMatchInlineSnapshot(`
     [
       "Internal grader error: Error: not today This is not your fault. Please report it",
@@ -107,7 +108,6 @@ test('an unexpected error is saved for a bug report, and exits with 2', async ()
   `);
   expect(code).toBe(2);
   expect(kept('grader-error.txt')).toMatch(/^Error: not today\n +at /);
-  course.write(kit, before);
   fs.rmSync(course.path('.grades/grader-error.txt'));
 });
 
