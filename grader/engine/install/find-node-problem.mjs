@@ -12,7 +12,11 @@ const BROKEN = [
   { from: '25.0.0', fixedIn: '25.4.0' },
 ];
 
-/** Returns an error message if this Node version can't run the course in `root`. */
+/**
+ * Returns an error message if this Node version can't run the course in `root`.
+ * @param {string} root
+ * @param {{ platform: string, versions: { node: string }, env: NodeJS.ProcessEnv }} machine
+ */
 export function findNodeProblem(root, { platform, versions, env } = process) {
   const { fixedIn } =
     BROKEN.find(

@@ -19,6 +19,7 @@ const isSystemFile = (name) => /^(\.DS_Store|\._.*|thumbs\.db|desktop\.ini)$/is.
 /**
  * Lists the names in a folder, except for system metadata files. With `recursive`, it lists the
  * relative paths in its subfolders too.
+ * @returns {string[]}
  */
 export const listWrittenNames = (folder, { recursive = false } = {}) =>
   fs.readdirSync(folder, { recursive }).filter((name) => !isSystemFile(path.basename(name)));

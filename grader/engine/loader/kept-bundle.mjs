@@ -11,6 +11,7 @@ export const LOAD_STARTED_AT = (globalThis[Symbol.for('partial-failure.load')] ?
 /**
  * A cheap file fingerprint. Hashing every source would take longer than the cache saves. Tools such
  * as `cp -p` restore a file's modification time, but not its change time.
+ * @param {fs.Stats} stats
  */
 export const fingerprint = ({ mtimeMs, ctimeMs, size }) => `${mtimeMs} ${ctimeMs} ${size}`;
 
