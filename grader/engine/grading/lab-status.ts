@@ -66,38 +66,66 @@ function readUnclaimedFaults(
   return { faults: claims.filter((fault) => !isClaimed(fault)) };
 }
 
+/**
+ * Whether a step is its part's first, still has a `todo`, and nothing in the part passes. Such a
+ * step counts as unwritten even if some scenarios fail before they reach the `todo`.
+ */
+function isUnwrittenFirstStep(rows: readonly RowState[], part: Part, step: Step): boolean {
+  if (step !== part.steps[0]) return false;
+  const partRows = rows.filter((row) => findPartId(row) === part.id);
+  if (partRows.some(({ verdict }) => verdict === 'pass')) return false;
+  return partRows.some((row) => row.verdict === 'not-started' && row.failure?.step === step.id);
+}
+
+/** Sums up a step's rows from the last grading run. */
+function findLastResult(
+  rows: readonly RowState[],
+  part: Part,
+  step: Step,
+): StepStatus['lastResult'] {
+  const stepRows = rows.filter(({ steps }) => steps.includes(step.id));
+  if (stepRows.length === 0) return undefined;
+
+  const notPassed = stepRows.filter(({ verdict }) => verdict !== 'pass');
+  if (notPassed.length === 0) return 'pass';
+
+  const todoRows = notPassed.filter(({ verdict }) => verdict === 'not-started');
+  const hasFailure = todoRows.length < notPassed.length;
+  if (hasFailure && !isUnwrittenFirstStep(rows, part, step)) return 'failure';
+  return todoRows.some((row) => row.unclaimed) ? 'unclaimed' : 'todo';
+}
+
+/** Combines a step's result in the last grading run with its history. */
+function findStepState(
+  { record, outdatedSteps, outdatedFailures }: GradingHistory,
+  { id }: Step,
+  lastResult: StepStatus['lastResult'],
+): StepStatus['state'] {
+  if (lastResult === 'todo' || lastResult === 'unclaimed') return 'incomplete';
+
+  // The last run may have covered only part of the step, so prefer the saved state.
+  const lastState = lastResult === 'pass' ? 'complete' : undefined;
+  const recorded = record ? record.get(id) : lastState;
+  if (recorded === undefined) return 'incomplete';
+
+  if (recorded === 'complete' && lastResult !== 'failure')
+    return outdatedSteps?.includes(id) ? 'outdated' : 'complete';
+  return outdatedFailures?.includes(id) ? 'edited' : 'broken';
+}
+
 function computeStepStatus(
   history: GradingHistory,
   rows: readonly RowState[],
   part: Part,
   step: Step,
 ): StepStatus {
-  const { record: savedStates, outdatedSteps } = history;
-  const stepRows = rows.filter(({ steps }) => steps.includes(step.id));
-  const partRows = rows.filter((row) => findPartId(row) === part.id);
-  const notPassed = stepRows.filter(({ verdict }) => verdict !== 'pass');
-  const todoRows = notPassed.filter(({ verdict }) => verdict === 'not-started');
-  // Treat a part's first step as unwritten if it still has a `todo` and nothing in the part passes,
-  // even if some scenarios fail before they reach the `todo`.
-  const isUnwritten =
-    notPassed.length === todoRows.length ||
-    (!partRows.some(({ verdict }) => verdict === 'pass') &&
-      step === part.steps[0] &&
-      partRows.some((row) => row.verdict === 'not-started' && row.failure?.step === step.id));
-  const { unclaimed = readUnclaimedFaults(history, part, step) } =
-    todoRows.find((row) => row.unclaimed) ?? {};
-  const unwrittenKind = todoRows.some((row) => row.unclaimed) ? 'unclaimed' : 'todo';
-  const failureKind = isUnwritten ? unwrittenKind : 'failure';
-  const lastResult = notPassed.length > 0 ? failureKind : stepRows.length > 0 ? 'pass' : undefined;
-  // The last run may have covered only part of the step, so prefer the saved state.
-  const lastState = lastResult === 'pass' ? 'complete' : undefined;
-  const recorded = savedStates ? savedStates.get(step.id) : lastState;
-  const passState = outdatedSteps?.includes(step.id) ? 'outdated' : 'complete';
-  const hasRegressed =
-    recorded !== undefined && (lastResult === 'failure' || notPassed.length === 0);
-  const regressedState = history.outdatedFailures?.includes(step.id) ? 'edited' : 'broken';
-  const failState = hasRegressed ? regressedState : 'incomplete';
-  const state = recorded === 'complete' && notPassed.length === 0 ? passState : failState;
+  const lastResult = findLastResult(rows, part, step);
+  const state = findStepState(history, step, lastResult);
+
+  const unclaimedRow = rows.find(
+    (row) => row.steps.includes(step.id) && row.verdict === 'not-started' && row.unclaimed,
+  );
+  const unclaimed = unclaimedRow?.unclaimed ?? readUnclaimedFaults(history, part, step);
   return { ...step, part, state, lastResult, unclaimed };
 }
 
@@ -165,6 +193,30 @@ function hasSkippedToEnd(
   return steps.some((step) => !step.lastResult && !step.unclaimed && !hasPassed(step));
 }
 
+/** Lists the parts whose steps have all passed, but not with the same code. */
+const listUncheckedParts = (
+  { lab, unprovenParts }: GradingHistory,
+  steps: readonly StepStatus[],
+): Part[] =>
+  lab.parts.filter(
+    (part) =>
+      unprovenParts?.includes(part.id) &&
+      steps.every((step) => step.part !== part || hasPassed(step)),
+  );
+
+/** Finds a part that the student has just worked on, and that should be graded as a whole. */
+function findPartToCheck(
+  history: GradingHistory,
+  steps: readonly StepStatus[],
+  graded: readonly Part[],
+  unchecked: readonly Part[],
+): Part | undefined {
+  const recentParts = graded.length > 0 ? graded : [steps.findLast(hasPassed)?.part];
+  return history.lab.parts
+    .filter((part) => recentParts.includes(part))
+    .find((part) => unchecked.includes(part) || hasSkippedToEnd(history, steps, part));
+}
+
 export function computeLabStatus(history: GradingHistory): LabStatus {
   const { lab } = history;
   // The verdict `broken` means that a scenario couldn't run, which says nothing about the program.
@@ -174,28 +226,24 @@ export function computeLabStatus(history: GradingHistory): LabStatus {
       .filter(({ id }) => !lab.ungradedSteps?.includes(id))
       .map((step) => computeStepStatus(history, rows, part, step)),
   );
+
   const startedParts = listStartedParts(history);
   const graded = lab.parts.filter(({ id }) => rows.some((row) => findPartId(row) === id));
   const requiredParts = listRequiredParts(history, startedParts, graded);
+  const isComplete = steps.every(
+    ({ part, state }) => !requiredParts.includes(part) || state === 'complete',
+  );
+
   // If the student graded only a challenge, show their progress in that challenge.
   const isInChallenge =
     graded.every(({ challenge }) => challenge) &&
     steps.some((step) => graded.includes(step.part) && !hasPassed(step));
   const next = chooseNext(history, steps, isInChallenge ? graded : requiredParts);
-  const isComplete = steps.every(
-    ({ part, state }) => !requiredParts.includes(part) || state === 'complete',
-  );
-  const uncheckedParts = lab.parts.filter(
-    (part) =>
-      history.unprovenParts?.includes(part.id) &&
-      steps.every((step) => step.part !== part || hasPassed(step)),
-  );
-  const recentParts = graded.length > 0 ? graded : [steps.findLast(hasPassed)?.part];
-  const needsCheck = (part: Part): boolean =>
-    uncheckedParts.includes(part) || hasSkippedToEnd(history, steps, part);
+
+  const uncheckedParts = listUncheckedParts(history, steps);
   const partToCheck = next?.lastResult
     ? undefined
-    : lab.parts.find((part) => recentParts.includes(part) && needsCheck(part));
+    : findPartToCheck(history, steps, graded, uncheckedParts);
   return { steps, startedParts, requiredParts, next, uncheckedParts, partToCheck, isComplete };
 }
 
