@@ -1,6 +1,7 @@
 /** Fits seed counts to a time budget by timing the reference solution, never the submission. */
 import fs from 'node:fs';
 import path from 'node:path';
+import type { Lab } from '../kit/manifest.ts';
 import { finishGrade, grade, type GradeOptions, type SuitePool } from './grade.ts';
 import { solutionEntry } from './paths.ts';
 
@@ -22,8 +23,11 @@ export function planSeeds(costs: readonly SeedCost[], budgetMs: number): SeedCou
     costs.map(({ id, most }) => [id, Math.max(1, Math.floor(fraction * most))]);
   const timeOf = (fraction: number): number =>
     plan(fraction).reduce((sum, [, seeds], i) => sum + seeds * (costs[i]?.ms ?? 0), 0);
-  let [low, high] = [0, 1]; // Bisect for the largest fraction that fits.
   if (timeOf(1) <= budgetMs) return Object.fromEntries(plan(1));
+
+  // Bisect for the largest fraction that fits.
+  let low = 0;
+  let high = 1;
   for (let i = 0; i < BISECTIONS; i++) {
     const middle = (low + high) / 2;
     if (timeOf(middle) <= budgetMs) low = middle;
@@ -62,6 +66,19 @@ async function timeReference(
   return { times, spent };
 }
 
+/** Whether the reference solutions of the lab, and of the labs it depends on, are installed. */
+function hasReference(lab: Lab, { reference }: SuitePool): boolean {
+  const solution = reference ? path.dirname(reference) : solutionEntry(lab);
+  return [solution, ...lab.lower.map(solutionEntry)].every((file) => fs.existsSync(file));
+}
+
+/** A scenario that hasn't been timed counts as taking no time. */
+const listCosts = (defaults: SeedCounts, msPerSeed: ReadonlyMap<string, number>): SeedCost[] =>
+  Object.entries(defaults).map(([id, most]) => ({ id, most, ms: msPerSeed.get(id) ?? 0 }));
+
+const hasAllSeeds = (seeds: SeedCounts, defaults: SeedCounts): boolean =>
+  Object.entries(defaults).every(([id, most]) => seeds[id] === most);
+
 /**
  * Returns how many seeds of each scenario to run before `deadline`, a `performance.now()` time.
  * @param defaults the default seed counts, which are used if there is no reference solution to time
@@ -72,30 +89,29 @@ export async function fitSeedsToBudget(
   options: GradeOptions,
   pool: SuitePool,
 ): Promise<SeedCounts> {
-  const { lab } = options.target;
-  const maxSeeds = Object.entries(defaults);
-  const solution = pool.reference ? path.dirname(pool.reference) : solutionEntry(lab);
-  const hasReference = [solution, ...lab.lower.map(solutionEntry)].every((file) =>
-    fs.existsSync(file),
-  );
-  if (!hasReference || maxSeeds.every(([, most]) => most === 1)) return defaults;
-  const workers = Math.min(pool.workers.jobs, maxSeeds.length);
+  const ids = Object.keys(defaults);
+  const oneSeedEach: SeedCounts = Object.fromEntries(ids.map((id) => [id, 1]));
+  if (!hasReference(options.target.lab, pool) || hasAllSeeds(oneSeedEach, defaults))
+    return defaults;
+
+  const workers = Math.min(pool.workers.jobs, ids.length);
   const findTimeLeft = (): number => (deadline - performance.now()) * workers; // In worker-ms.
-  const oneSeedEach = Object.fromEntries(maxSeeds.map(([id]) => [id, 1]));
   const msPerSeed = new Map<string, number>();
-  const listCosts = (): SeedCost[] =>
-    maxSeeds.map(([id, most]) => ({ id, most, ms: msPerSeed.get(id) ?? 0 }));
-  const hasAllSeeds = (seeds: SeedCounts): boolean =>
-    maxSeeds.every(([id, most]) => seeds[id] === most);
   let timingBudget = findTimeLeft() * TIMING_FRACTION;
+  let sample = oneSeedEach;
+
   // Workers are slow until they warm up, so keep timing new samples while the budget allows.
-  for (let sample: SeedCounts = oneSeedEach; ; sample = planSeeds(listCosts(), timingBudget / 2)) {
+  for (;;) {
     const { times, spent } = await timeReference(sample, timingBudget, options, pool);
     for (const [id, ms] of times) msPerSeed.set(id, ms);
     timingBudget -= spent;
-    if (timingBudget < 0 && msPerSeed.size < maxSeeds.length) return oneSeedEach;
-    const plan = planSeeds(listCosts(), findTimeLeft() / MAX_SLOWDOWN);
-    const isFinal = hasAllSeeds(plan) || hasAllSeeds(sample) || spent === 0 || spent > timingBudget;
-    if (isFinal || options.signal?.aborted) return plan;
+    if (timingBudget < 0 && msPerSeed.size < ids.length) return oneSeedEach;
+
+    const costs = listCosts(defaults, msPerSeed);
+    const plan = planSeeds(costs, findTimeLeft() / MAX_SLOWDOWN);
+    if (hasAllSeeds(plan, defaults) || hasAllSeeds(sample, defaults)) return plan;
+    if (spent === 0 || spent > timingBudget || options.signal?.aborted) return plan;
+
+    sample = planSeeds(costs, timingBudget / 2);
   }
 }
