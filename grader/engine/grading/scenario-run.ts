@@ -101,16 +101,28 @@ export class ScenarioRun {
       return undefined;
     }
     this.#finished.set(batch, await this.#run(this.#createTask(batch)));
-    for (let ready; !this.#isSettled && (ready = this.#finished.get(this.#next)); this.#next++) {
+
+    const finalOutcome = this.#mergeFinished(lastBatch);
+    if (finalOutcome) return finalOutcome;
+    return this.#isLastBatchDeferred ? this.runBatch(lastBatch) : undefined;
+  }
+
+  /** Merges the batches that are next in seed order. Returns the outcome if they settle it. */
+  #mergeFinished(lastBatch: number): TaskOutcome | undefined {
+    if (this.#isSettled) return undefined;
+    for (;;) {
+      const ready = this.#finished.get(this.#next);
+      if (!ready) return undefined;
       this.#finished.delete(this.#next);
+
       const outcome = mergeOutcomes(this.#merged, ready);
       this.#merged = outcome.kind === 'result' ? outcome.result : undefined;
       const hasFailed =
         !this.#merged || (this.#merged.failures.length > 0 && !this.#task.keepGoing);
       this.#isSettled = hasFailed || this.#next === lastBatch;
       if (this.#isSettled) return outcome;
+      this.#next++;
     }
-    return this.#isLastBatchDeferred ? this.runBatch(lastBatch) : undefined;
   }
 
   #createTask(batch: number): RunTask {
