@@ -31,6 +31,12 @@ const MAX_MISTAKES = 3;
 /** Identifies a failure by its violated rule, or else its verdict, to match mutant declarations. */
 const nameFailure = ({ rule, verdict }: Symptom): string => rule ?? verdict;
 
+const findFirstStep = ({ steps: [firstStep = ''] }: Symptom): string => firstStep;
+
+/** Lists the verdicts of the scenarios whose first step matches. */
+const listVerdicts = (rows: readonly Symptom[], matchesStep: (id: string) => boolean): string[] =>
+  rows.filter((row) => matchesStep(findFirstStep(row))).map(({ verdict }) => verdict);
+
 /**
  * Whether the student has reached `step`. A step after the current one is reached if either:
  * - one of its scenarios passes, and none calls unimplemented code (verdict `not-started`), or
@@ -39,19 +45,16 @@ const nameFailure = ({ rule, verdict }: Symptom): string => rule ?? verdict;
 function hasReached(program: FailingProgram, step: string): boolean {
   const { rows, step: current, completedSteps } = program;
   if (step <= current || completedSteps.includes(step)) return true;
-  const stepOf = ({ steps: [firstStep = ''] }: Symptom): string => firstStep;
-  const listVerdicts = (matchesStep: (id: string) => boolean): string[] =>
-    rows.filter((row) => matchesStep(stepOf(row))).map(({ verdict }) => verdict);
-  const verdicts = listVerdicts((id) => id === step);
+
+  const verdicts = listVerdicts(rows, (id) => id === step);
   if (verdicts.includes('pass') && !verdicts.includes('not-started')) return true;
-  return rows
-    .map(stepOf)
-    .some(
-      (laterStep) =>
-        laterStep > step &&
-        listVerdicts((id) => id === laterStep).every((verdict) => verdict === 'pass') &&
-        !listVerdicts((id) => id < laterStep).includes('not-started'),
-    );
+
+  const laterSteps = rows.map(findFirstStep).filter((id) => id > step);
+  return laterSteps.some(
+    (laterStep) =>
+      listVerdicts(rows, (id) => id === laterStep).every((verdict) => verdict === 'pass') &&
+      !listVerdicts(rows, (id) => id < laterStep).includes('not-started'),
+  );
 }
 
 /** Whether this mistake would give away a puzzle that is unlocked but not yet solved. */
