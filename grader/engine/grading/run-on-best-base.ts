@@ -74,7 +74,9 @@ class BestBaseRun {
     const contests = [...this.#contests.values()];
     const finalRows = contests.flatMap((contest) => this.#listComparedRows(contest));
     const rows = new Map(finalRows.map((row) => [row.id, row]));
-    const fallbacks = contests.filter(isDecided).flatMap((one) => this.#describeFallback(one));
+    const fallbacks = contests
+      .filter(isDecided)
+      .flatMap((contest) => this.#describeFallback(contest));
     const allRows = contests.flatMap(({ attempts }) =>
       attempts.flatMap((attempt) => [...attempt.rows.values()]),
     );
@@ -121,13 +123,15 @@ class BestBaseRun {
       .flatMap(listNextEntries)
       .filter(({ id }) => !(this.#options.stopsAtHangs && isPastHangs(id, ids, leadingRows)));
 
-    // First seeds are cheap unless the program hangs, and show most of what fails.
-    const skips: Round['skips'] = ({ part }, batch, rows) =>
-      this.#setup.submission.forPart(part.id).studentLabs.length > 0 &&
-      !attempts.get(part.id)?.hasPaused &&
-      rows.some(
-        (row) => row.part === part.id && (batch === 0 ? row.verdict === 'hung' : !isPassed(row)),
-      );
+    const skips: Round['skips'] = ({ part }, batch, rows) => {
+      const usesStudentLabs = this.#setup.submission.forPart(part.id).studentLabs.length > 0;
+      if (!usesStudentLabs || attempts.get(part.id)?.hasPaused) return false;
+
+      const partRows = rows.filter((row) => row.part === part.id);
+      // First seeds are cheap unless the program hangs, and show most of what fails.
+      if (batch === 0) return partRows.some(({ verdict }) => verdict === 'hung');
+      return !partRows.every(isPassed);
+    };
     return { entries, attempts, skips };
   }
 
@@ -141,13 +145,12 @@ class BestBaseRun {
       const firstKnown = rescued.findIndex(({ ownRow }) => ownRow);
       return rescued.slice(0, Math.max(0, firstKnown)).map(({ entry }) => entry);
     });
-    const skips: Round['skips'] = (entry, _batch, rows) =>
-      entries
-        .slice(0, entries.indexOf(entry))
-        .some(
-          ({ id, part }) =>
-            part === entry.part && rows.some((row) => row.id === id && !isPassed(row)),
-        );
+
+    const skips: Round['skips'] = (entry, _batch, rows) => {
+      const earlier = entries.slice(0, entries.indexOf(entry));
+      const earlierInPart = earlier.filter(({ part }) => part === entry.part);
+      return earlierInPart.some(({ id }) => rows.some((row) => row.id === id && !isPassed(row)));
+    };
     return { entries, attempts: this.#pickAttempts(({ attempts }) => attempts[0]), skips };
   }
 
