@@ -1,5 +1,5 @@
 import type { TaskRunner } from '../host/host-pool.ts';
-import type { ExceededLimit, ReplayTask, RunTask } from '../host/protocol.ts';
+import type { ExceededLimit, ReplayTask, RunTask, Seed } from '../host/protocol.ts';
 import type { Program } from '../programs/submission.ts';
 import { SAMPLE_ROWS } from '../run/event-sampler.ts';
 import { isPrint, type Print } from '../run/print-log.ts';
@@ -39,6 +39,19 @@ export async function addPrintsBeforeKill(
     : row;
 }
 
+/** Creates a task that repeats one seed to collect its last events. */
+const createRerunTask = (scenario: string, seed: Seed, program: Program): RunTask => ({
+  type: 'run',
+  scenario,
+  seeds: [seed],
+  keepGoing: false,
+  rerunRate: 0, // Skip the determinism check.
+  tracesPasses: true, // The rerun stops before anything fails, so it counts as passing.
+  tailSize: SAMPLE_ROWS,
+  studentLabs: program.studentLabs.map((lab) => lab.id),
+  maxCpuMs: MAX_CPU_MS,
+});
+
 /**
  * Reruns a seed to recover the events that were lost when its worker process was killed. To save
  * time, the rerun stops just before the hanging event, or after the first 5% of a slow run. Unless
@@ -53,24 +66,17 @@ export async function addEventsBeforeKill(
   const { id, failure } = row;
   const { exceeded, seed } = failure ?? {}; // `exceeded.at` is the virtual time of the kill.
   if (!failure || failure.eventsBeforeKill || !seed || !exceeded?.events) return row;
-  const task: RunTask = {
-    type: 'run',
-    scenario: id,
-    seeds: [{ number: seed.number, seed: seed.text }],
-    keepGoing: false,
-    rerunRate: 0, // Skip the determinism check.
-    tracesPasses: true, // The rerun stops before anything fails, so it counts as passing.
-    tailSize: SAMPLE_ROWS,
-    studentLabs: program.studentLabs.map((lab) => lab.id),
-    maxCpuMs: MAX_CPU_MS,
-  };
+
+  const task = createRerunTask(id, { number: seed.number, seed: seed.text }, program);
   const at = exceeded.kind === 'slow' ? exceeded.at / 20 : exceeded.at - 0.001;
   const earlyStop = { at, graceEvents: 0 };
   const rerun = exceeded.at > 0 ? await runner.run(program, { ...task, earlyStop }) : undefined;
   if (rerun && rerun.kind !== 'result') return row;
   const events = rerun?.result.passing?.tail ?? [];
+
   const maxCpuMs = HANG_CPU_MS + Math.min(MAX_CPU_MS, 2 * (rerun?.result.wall ?? 0));
   const prints = await collectPrints({ ...task, maxCpuMs }, exceeded, program, runner);
+
   const eventsBeforeKill = prints
     ? [...events.filter((event) => !isPrint(event)), ...prints].toSorted((a, b) => a.at - b.at)
     : events;
