@@ -61,6 +61,9 @@ const FILLER = new RegExp(
     'partial|failure|distributed|systems|abgabe)$',
 );
 
+const isFiller = (word: string, { shared }: NameContext): boolean =>
+  FILLER.test(word) || shared.has(word);
+
 /** A range of words that matches a roster ID. `from` is inclusive and `to` is exclusive. */
 type Span = {
   readonly from: number;
@@ -109,8 +112,9 @@ export const LONG_NUMBER = /^(?!20[2-4]\d$)(\d{4,}|\p{L}+\d{3,}\p{L}*)$/u;
 /** Whether an ID match is conclusive, rather than possibly part of someone else's longer login. */
 function isConclusive(people: People, span: Span, words: readonly string[], context: NameContext) {
   const { from, to, hits } = span;
-  const [before, after] = [takeAdjacentWords(words.slice(0, from).toReversed()), words.slice(to)];
-  const isSignificant = (word: string): boolean => !FILLER.test(word) && !context.shared.has(word);
+  const before = takeAdjacentWords(words.slice(0, from).toReversed());
+  const after = words.slice(to);
+  const isSignificant = (word: string): boolean => !isFiller(word, context);
   const { github } = people.roster.columns;
   if (span.address === 'part') return false;
   if (span.address === 'whole' && !before.some(isSignificant)) return true;
@@ -179,59 +183,130 @@ export function checkAdjacentWords(people: People, words: readonly string[], mat
   const significant = words.filter(
     (one) => one.length > 1 && !FILLER.test(one) && !GENERIC_WORD.test(one),
   );
-  const [agreeing, others] = [
-    significant.filter(isOwn),
-    significant.filter((word) => !isOwn(word) && canCompare(word)),
-  ];
+  const agreeing = significant.filter(isOwn);
+  const others = significant.filter((word) => !isOwn(word) && canCompare(word));
   if (agreeing.length > 1 || others.length <= agreeing.length) return match;
   const why = `The roster doesn't list ${quote(others.join(' '))} for this ID.`;
   return { kind: 'ambiguous', rows: match.rows, why, foreign: others };
 }
 
+/** A submission's name in lowercase, split into words. */
+type SplitName = {
+  readonly text: string;
+  /** Where each word is in `text`. */
+  readonly tokens: readonly RegExpExecArray[];
+  /** The words without their accents. */
+  readonly words: readonly string[];
+  /** The words that aren't filler. */
+  readonly significant: readonly string[];
+};
+
+function splitIntoWords(name: string, context: NameContext): SplitName {
+  const text = name.normalize('NFKC').toLowerCase();
+  const tokens = [...text.matchAll(/[\p{L}\p{M}\p{N}]+/gu)].slice(0, MAX_WORDS);
+  const words = tokens.map(([word]) => dropAccents(word));
+  return { text, tokens, words, significant: words.filter((word) => !isFiller(word, context)) };
+}
+
+const listSpanWords = ({ words }: SplitName, { from, to }: Span): string[] => words.slice(from, to);
+
+const listSpanRows = (spans: readonly Span[]): number[] =>
+  listRows(spans.flatMap(({ hits }) => hits));
+
+/** Finds the students whose full name is all of the words, or else all but the filler. */
+function findByFullName(people: People, { words, significant }: SplitName): number[] {
+  const rows = listRows(people.findName(words));
+  return rows.length > 0 ? rows : listRows(people.findName(significant));
+}
+
+/** Whether a span has only significant words, and fewer of them than the whole name. */
+function isPartOfName(span: Span, split: SplitName): boolean {
+  const { significant } = split;
+  const words = listSpanWords(split, span);
+  return words.length < significant.length && words.every((word) => significant.includes(word));
+}
+
+/** What the roster IDs in a name say about its author. */
+type IdEvidence = {
+  /** The conclusive ID matches. */
+  readonly proofs: readonly Span[];
+  /** The rows that `proofs` match. */
+  readonly proven: readonly number[];
+  /** The ID matches that aren't just filler or words of a proven student's name. */
+  readonly rivals: readonly Span[];
+  /** The rows that `proofs` or `rivals` match. */
+  readonly candidates: readonly number[];
+};
+
+function findIdEvidence(
+  people: People,
+  split: SplitName,
+  hasFullName: boolean,
+  context: NameContext,
+): IdEvidence {
+  const all = findSpans(people, split.text, split.tokens);
+  // If a full name matched, ignore any part of it that happens to be someone's login.
+  const spans = hasFullName ? all.filter((span) => !isPartOfName(span, split)) : all;
+  const proofs = spans.filter((span) => isConclusive(people, span, split.words, context));
+  const proven = listSpanRows(proofs);
+
+  const ownWords = new Set(proven.flatMap((row) => people.listNameWords(row)));
+  const isExplained = (word: string): boolean => ownWords.has(word) || isFiller(word, context);
+  const rivals = spans.filter((span) => !listSpanWords(split, span).every(isExplained));
+  return { proofs, proven, rivals, candidates: [...new Set([...proven, ...listSpanRows(rivals)])] };
+}
+
+/** Whether a span is an email address or contains a student number. */
+const isNumberOrAddress = (span: Span, split: SplitName): boolean =>
+  span.address !== undefined || listSpanWords(split, span).some((word) => LONG_NUMBER.test(word));
+
+/** Whether a word is a course code before the lab's name, as in `cs425_lab1`. */
+const isCourseCode = (word: string, { words }: SplitName): boolean =>
+  /\d/.test(word) && (words[words.indexOf(word) + 1] ?? '').startsWith('lab');
+
+/** Judges a conclusive ID match by whether the name's remaining words agree with it. */
+function judgeWithOtherWords(
+  people: People,
+  split: SplitName,
+  { proofs, proven, candidates }: IdEvidence,
+  context: NameContext,
+): Match {
+  const isInProof = (i: number): boolean => proofs.some(({ from, to }) => from <= i && i < to);
+  const rest = split.words.filter((word, i) => !isInProof(i) && !isFiller(word, context));
+  const conflicting = findConflictingRows(people, rest, proven);
+  if (conflicting.length > 0) {
+    const rows = [...new Set([...candidates, ...conflicting])];
+    return { kind: 'ambiguous', rows, why: DISAGREEMENT };
+  }
+
+  const match = judgeRows(people, candidates);
+  // Course codes can also precede logins, so only check the words next to a student number or an
+  // email address.
+  if (!proofs.some((span) => isNumberOrAddress(span, split))) return match;
+  const adjacent = rest.filter((word) => !isCourseCode(word, split));
+  return checkAdjacentWords(people, adjacent, match);
+}
+
+/** Matches a name by the roster IDs in it, or else by a student's full name. */
 export function matchPlainName(people: People, name: string, context: NameContext): Match {
   const exact = listRows(people.findId(name));
   if (exact.length > 0) return judgeRows(people, exact);
-  const text = name.normalize('NFKC').toLowerCase();
-  const found = [...text.matchAll(/[\p{L}\p{M}\p{N}]+/gu)].slice(0, MAX_WORDS);
-  const words = found.map(([word]) => dropAccents(word));
-  const isFiller = (word: string): boolean => FILLER.test(word) || context.shared.has(word);
-  const significant = words.filter((word) => !isFiller(word));
+
+  const split = splitIntoWords(name, context);
   const isGithub = people.roster.columns.github.length > 0;
   const canBeName = !context.isLoginLast || (isGithub && /\s/.test(name));
-  const byName = [words, significant].map((some) =>
-    listRows(canBeName ? people.findName(some) : []),
-  );
-  const named = byName.find((rows) => rows.length > 0) ?? [];
-  const wordsOf = ({ from, to }: Span): string[] => words.slice(from, to);
-  // If a full name matched, ignore any part of it that happens to be someone's login.
-  const isPartOfName = (span: Span): boolean =>
-    named.length > 0 &&
-    wordsOf(span).length < significant.length &&
-    wordsOf(span).every((word) => significant.includes(word));
-  const spans = findSpans(people, text, found).filter((span) => !isPartOfName(span));
-  const proofs = spans.filter((span) => isConclusive(people, span, words, context));
-  const proven = listRows(proofs.flatMap(({ hits }) => hits));
-  const own = new Set(proven.flatMap((row) => people.listNameWords(row)));
-  const rivals = spans.filter(
-    (span) => !wordsOf(span).every((one) => own.has(one) || isFiller(one)),
-  );
-  const rows = [...new Set([...proven, ...listRows(rivals.flatMap(({ hits }) => hits))])];
-  if (proven.length === 0 && named.length > 0) return judgeRows(people, named, true);
-  const isContradicted = named.length > 0 && !proven.some((row) => named.includes(row));
-  if (isContradicted) return { kind: 'ambiguous', rows: [...rows, ...named] };
-  const isInProof = (i: number): boolean => proofs.some(({ from, to }) => from <= i && i < to);
-  const rest = words.filter((word, i) => !isInProof(i) && !isFiller(word));
-  const others = proven.length > 0 && canBeName ? findConflictingRows(people, rest, proven) : [];
-  if (others.length > 0)
-    return { kind: 'ambiguous', rows: [...new Set([...rows, ...others])], why: DISAGREEMENT };
-  // Ignore a course code before the lab's name, as in `cs425_lab1`. Course codes can also precede
-  // logins, so only check the words next to a student number or an email address.
-  const isTitle = (word: string): boolean =>
-    /\d/.test(word) && (words[words.indexOf(word) + 1] ?? '').startsWith('lab');
-  const hasNumber = proofs.some(
-    (span) => span.address ?? wordsOf(span).some((one) => LONG_NUMBER.test(one)),
-  );
-  const beside = canBeName && hasNumber ? rest.filter((word) => !isTitle(word)) : [];
-  if (proven.length > 0) return checkAdjacentWords(people, beside, judgeRows(people, rows));
-  return { kind: rivals.length > 1 && rows.length > 1 ? 'ambiguous' : 'unknown', rows };
+  const named = canBeName ? findByFullName(people, split) : [];
+  const hasFullName = named.length > 0;
+  const evidence = findIdEvidence(people, split, hasFullName, context);
+  const { proven, rivals, candidates } = evidence;
+
+  if (proven.length === 0) {
+    if (hasFullName) return judgeRows(people, named, true);
+    const isAmbiguous = rivals.length > 1 && candidates.length > 1;
+    return { kind: isAmbiguous ? 'ambiguous' : 'unknown', rows: candidates };
+  }
+  const isContradicted = hasFullName && !proven.some((row) => named.includes(row));
+  if (isContradicted) return { kind: 'ambiguous', rows: [...candidates, ...named] };
+  if (!canBeName) return judgeRows(people, candidates);
+  return judgeWithOtherWords(people, split, evidence, context);
 }
