@@ -9,7 +9,7 @@ import {
   matchPlainName,
   type Match,
 } from './match-plain-name.ts';
-import { findNamedRows, matchPlatformName } from './match-platform-name.ts';
+import { findNamedRows, matchPlatformName, type NameOrder } from './match-platform-name.ts';
 import { addTo, listRows, People } from './people.ts';
 import { splitName, splitPlainWords } from './spelling.ts';
 import type { Attempt } from '../download/read-download.ts';
@@ -86,46 +86,83 @@ function compareReceipt(people: People, { fullName }: Sender, match: Match): Mat
   return { kind: 'ambiguous', rows: [...match.rows, ...named], why: DISAGREEMENT };
 }
 
-function matchAll(people: People, attempts: readonly AuthorDetails[]): Match[] {
-  const { github, names, Canvas, Moodle } = people.roster.columns;
-  const shared = findSharedWords(people, attempts);
+/** Counts the platform's display names that match the roster only as written, or only reordered. */
+function findNameOrder(people: People, attempts: readonly AuthorDetails[]): NameOrder {
   const labels = new Set(
     attempts.flatMap(({ sender }) => (hasChosenName(sender) ? [] : sender.text)),
   );
-  const named = [...labels].map((label) => findNamedRows(people, label));
-  const order = {
-    inOrder: named.filter((one) => one.inOrder.length > 0 && one.reordered.length === 0).length,
-    reordered: named.filter((one) => one.inOrder.length === 0 && one.reordered.length > 0).length,
-  };
-  const matchChosen = ({ text, platform }: Sender): Match => {
-    const isLoginLast = github.length > 0 || platform !== undefined;
-    const match = matchPlainName(people, text, { shared, isLoginLast });
-    const team =
-      github.length > 0 ? matchTeamRepository(people, text, shared) : matchTeamName(people, text);
-    if (!team) return match;
-    const isConflicting =
-      match.kind === 'found' && !match.rows.every((row) => team.rows.includes(row));
-    if (isConflicting) return { kind: 'ambiguous', rows: [...match.rows, ...team.rows] };
-    return match.kind === 'found' && github.length === 0 ? match : team;
-  };
-  const matches = attempts.map((attempt): Match => {
-    const { sender, uploads } = attempt;
-    const match = hasChosenName(sender)
-      ? compareReceipt(people, sender, matchChosen(sender))
-      : matchPlatformName(people, sender, order);
-    if (match.kind !== 'unknown') return match;
-    // A roster exported from Gradescope lists each submission's folder number.
-    const numbered = sender.submitters && matchChosen({ key: attempt.name, text: attempt.name });
-    if (numbered?.kind === 'found') return numbered;
-    const own = uploads.map((one) => matchPlainName(people, one, { shared, isLoginLast: false }));
-    const rows = [...new Set(own.flatMap((one) => (one.kind === 'found' ? one.rows : [])))];
-    // Students choose their own file names, so trust them only if the roster has nothing better.
-    const isOnlyEvidence =
-      !hasChosenName(sender) && names.length === 0 && (Canvas ?? Moodle) === undefined;
-    if (isOnlyEvidence && rows.length > 0) return judgeRows(people, rows, true);
-    const hints = [match.rows, rows, findHints(people, attempt)].find((some) => some.length > 0);
-    return { kind: 'unknown', rows: hints ?? [] };
-  });
+  const order = { inOrder: 0, reordered: 0 };
+  for (const label of labels) {
+    const { inOrder, reordered } = findNamedRows(people, label);
+    if (inOrder.length > 0 && reordered.length === 0) order.inOrder++;
+    if (inOrder.length === 0 && reordered.length > 0) order.reordered++;
+  }
+  return order;
+}
+
+/** Matches a free-form name to a student or a team. It's ambiguous if the two disagree. */
+function matchChosenName(
+  people: People,
+  { text, platform }: Sender,
+  shared: ReadonlySet<string>,
+): Match {
+  const isGithub = people.roster.columns.github.length > 0;
+  const isLoginLast = isGithub || platform !== undefined;
+  const student = matchPlainName(people, text, { shared, isLoginLast });
+  const team = isGithub ? matchTeamRepository(people, text, shared) : matchTeamName(people, text);
+  if (!team) return student;
+  if (student.kind !== 'found') return team;
+  const isOnTeam = student.rows.every((row) => team.rows.includes(row));
+  if (!isOnTeam) return { kind: 'ambiguous', rows: [...student.rows, ...team.rows] };
+  return isGithub ? team : student;
+}
+
+/** Finds the students whom the names of the uploaded files identify. */
+function findRowsInUploads(
+  people: People,
+  uploads: readonly string[],
+  shared: ReadonlySet<string>,
+): number[] {
+  const rows = uploads
+    .map((upload) => matchPlainName(people, upload, { shared, isLoginLast: false }))
+    .flatMap((match) => (match.kind === 'found' ? match.rows : []));
+  return [...new Set(rows)];
+}
+
+/** Matches an attempt by its sender, then its folder's number, then the names of its files. */
+function matchAttempt(
+  people: People,
+  attempt: AuthorDetails,
+  shared: ReadonlySet<string>,
+  order: NameOrder,
+): Match {
+  const { sender, name, uploads } = attempt;
+  const bySender = hasChosenName(sender)
+    ? compareReceipt(people, sender, matchChosenName(people, sender, shared))
+    : matchPlatformName(people, sender, order);
+  if (bySender.kind !== 'unknown') return bySender;
+
+  // A roster exported from Gradescope lists each submission's folder number.
+  if (sender.submitters) {
+    const byFolder = matchChosenName(people, { key: name, text: name }, shared);
+    if (byFolder.kind === 'found') return byFolder;
+  }
+
+  // Students choose their own file names, so trust them only if the roster has nothing better.
+  const inUploads = findRowsInUploads(people, uploads, shared);
+  const { names, Canvas, Moodle } = people.roster.columns;
+  const isOnlyEvidence =
+    !hasChosenName(sender) && names.length === 0 && (Canvas ?? Moodle) === undefined;
+  if (isOnlyEvidence && inUploads.length > 0) return judgeRows(people, inUploads, true);
+
+  const hints = [bySender.rows, inUploads, findHints(people, attempt)];
+  return { kind: 'unknown', rows: hints.find((rows) => rows.length > 0) ?? [] };
+}
+
+function matchAll(people: People, attempts: readonly AuthorDetails[]): Match[] {
+  const shared = findSharedWords(people, attempts);
+  const order = findNameOrder(people, attempts);
+  const matches = attempts.map((attempt) => matchAttempt(people, attempt, shared, order));
   const senders = attempts.map(({ sender }) => sender);
   return acceptTitles(people, senders, matches);
 }
@@ -154,6 +191,20 @@ function separateUsers(attempts: readonly AuthorDetails[], matches: readonly Mat
 const countFound = (matches: readonly Match[]): number =>
   matches.filter(({ kind }) => kind === 'found').length;
 
+/** For each column with an unrecognized header, counts the attempts that mention an ID in it. */
+function countVotes(roster: Roster, attempts: readonly AuthorDetails[]): Map<number, number> {
+  const people = new People(roster, roster.columns.possibleIds);
+  const votes = new Map<number, number>();
+  for (const { sender, uploads } of attempts) {
+    const sids = (sender.submitters ?? []).map(({ sid }) => sid);
+    const texts = [sender.text, sender.number ?? '', ...uploads, ...sids];
+    const hits = [...texts, ...texts.flatMap(splitPlainWords)].flatMap((id) => people.findId(id));
+    for (const column of new Set(hits.map((hit) => hit.column)))
+      votes.set(column, (votes.get(column) ?? 0) + 1);
+  }
+  return votes;
+}
+
 /**
  * Indexes the roster. An unrecognized column is used for IDs only if that matches more submissions,
  * or if there is no known ID column.
@@ -161,25 +212,16 @@ const countFound = (matches: readonly Match[]): number =>
 function choosePeople(roster: Roster, attempts: readonly AuthorDetails[]): People {
   const { ids, possibleIds } = roster.columns;
   const known = new People(roster, ids);
-  const all = new People(roster, possibleIds);
-  const votes = new Map<number, number>();
-  for (const { sender, uploads } of attempts) {
-    const texts = [
-      sender.text,
-      sender.number ?? '',
-      ...uploads,
-      ...(sender.submitters ?? []).map(({ sid }) => sid),
-    ];
-    const hits = [...texts, ...texts.flatMap(splitPlainWords)].flatMap((one) => all.findId(one));
-    for (const column of new Set(hits.map((hit) => hit.column)))
-      votes.set(column, (votes.get(column) ?? 0) + 1);
-  }
-  const [best = possibleIds[0]] = [...votes].toSorted((a, b) => b[1] - a[1]).map(([one]) => one);
+  const votes = countVotes(roster, attempts);
+  const ranked = [...votes].toSorted((a, b) => b[1] - a[1]).map(([column]) => column);
+  const best = ranked[0] ?? possibleIds[0];
   if (best === undefined) return known;
-  const rival = new People(roster, [...ids, best]);
+
+  const extended = new People(roster, [...ids, best]);
   const found = countFound(matchAll(known, attempts));
-  const isBetter = (votes.get(best) ?? 0) > found && countFound(matchAll(rival, attempts)) > found;
-  return ids.length === 0 || isBetter ? rival : known;
+  const isBetter =
+    (votes.get(best) ?? 0) > found && countFound(matchAll(extended, attempts)) > found;
+  return ids.length === 0 || isBetter ? extended : known;
 }
 
 /** Returns the roster index and one match per attempt, in the same order. */
