@@ -201,63 +201,97 @@ function applyDecision(
   };
 }
 
-/** Lists the teams declared by rows whose "submission" cell is empty or names a team member. */
-function listDeclaredTeams({ people, decisions, history }: Sources): Map<Decision, StudentKey[]> {
-  const teams = decisions.lines.flatMap((line): [Decision, StudentKey[]][] => {
-    const { submission } = line;
-    const members: StudentKey[] | undefined = !people
-      ? listDecidedNames(line)
-      : submission === ''
-        ? findDecidedStudents(people, line, history.findDropped)
-        : findNamedStudents(people, line.students, history.findDropped);
-    const named: StudentKey[] = people
-      ? [...listRows(people.findId(submission)), ...history.findDropped(submission)]
-      : [submission];
-    const isTeam = submission === '' || named.some((one) => members?.includes(one));
-    if (!members || members.length < 2 || !isTeam) return [];
-    const moved = history.checkRosterLine(line);
-    if (moved && submission === '') throw new UsageError(moved);
-    return moved ? [] : [[line, members]];
-  });
-  return new Map(teams);
+/** Returns the students in a decision, or undefined if it has a name that matches nobody. */
+function findMembers(line: Decision, { people, history }: Sources): StudentKey[] | undefined {
+  if (!people) return listDecidedNames(line);
+  if (line.submission === '') return findDecidedStudents(people, line, history.findDropped);
+  return findNamedStudents(people, line.students, history.findDropped);
 }
+
+/** Returns the team that a decision declares, if it declares one. @throws UsageError */
+function findDeclaredTeam(line: Decision, sources: Sources): StudentKey[] | undefined {
+  const { people, history } = sources;
+  const { submission } = line;
+  const members = findMembers(line, sources);
+  const named: StudentKey[] = people
+    ? [...listRows(people.findId(submission)), ...history.findDropped(submission)]
+    : [submission];
+  if (!members || members.length < 2) return undefined;
+  if (submission !== '' && !named.some((key) => members.includes(key))) return undefined;
+
+  const moved = history.checkRosterLine(line);
+  if (moved && submission === '') throw new UsageError(moved);
+  return moved ? undefined : members;
+}
+
+/** Lists the teams declared by rows whose "submission" cell is empty or names a team member. */
+function listDeclaredTeams(sources: Sources): Map<Decision, StudentKey[]> {
+  const teams = new Map<Decision, StudentKey[]>();
+  for (const line of sources.decisions.lines) {
+    const members = findDeclaredTeam(line, sources);
+    if (members) teams.set(line, members);
+  }
+  return teams;
+}
+
+/** Lists the members of each platform group: its uploaders, and the roster's group if they fit. */
+function listPlatformGroups(
+  known: readonly AssignedAttempt[],
+  people: People | undefined,
+): StudentKey[][] {
+  const groups = new Map<string, StudentKey[]>();
+  for (const { attempt, keys, isDecided } of known) {
+    const label = isDecided ? undefined : findGroupLabel(attempt);
+    if (label === undefined) continue;
+    const listed = people?.findExactGroup(label) ?? [];
+    const members = listed.some((row) => keys.includes(row)) ? [...keys, ...listed] : keys;
+    for (const member of members) addTo(groups, `${attempt.sender.number} ${label}`, member);
+  }
+  return [...groups.values()];
+}
+
+/** Marks a team's decision as used if it names no submission, or if a member has uploaded. */
+function markTeamsUsed(
+  declared: ReadonlyMap<Decision, readonly StudentKey[]>,
+  known: readonly AssignedAttempt[],
+  decisions: Decisions,
+): void {
+  const uploaders = new Set(known.flatMap(({ keys }) => keys));
+  for (const [line, members] of declared)
+    if (line.submission === '' || members.some((member) => uploaders.has(member)))
+      decisions.markUsed(line);
+}
+
+const describeUnlistedGroup = (label: string): string =>
+  `${quote(label)} is a group, but only the members who uploaded are ` +
+  'known. List all its members in the decisions file.';
 
 /** Credits each member's uploads to the whole team. */
 function shareInTeams(all: readonly AssignedAttempt[], sources: Sources): AssignedAttempt[] {
   const { people, decisions } = sources;
   const known = all.filter(({ question }) => !question);
-  const groups = new Map<string, StudentKey[]>();
-  for (const { attempt, keys, isDecided } of known) {
-    const label = isDecided ? undefined : findGroupLabel(attempt);
-    const listed = label === undefined ? [] : (people?.findExactGroup(label) ?? []);
-    const members = listed.some((row) => keys.includes(row)) ? [...keys, ...listed] : keys;
-    if (label !== undefined)
-      for (const one of members) addTo(groups, `${attempt.sender.number} ${label}`, one);
-  }
+  const groups = listPlatformGroups(known, people);
   const declared = listDeclaredTeams(sources);
-  const uploaders = new Set(known.flatMap(({ keys }) => keys));
-  for (const [line, members] of declared)
-    if (line.submission === '' || members.some((one) => uploaders.has(one)))
-      decisions.markUsed(line);
-  const named = [...declared.values(), ...known.map(({ keys }) => keys)].filter(
-    (one) => one.length > 1,
+  markTeamsUsed(declared, known, decisions);
+
+  const namedTeams = [...declared.values(), ...known.map(({ keys }) => keys)].filter(
+    (members) => members.length > 1,
   );
-  const [findNamed, findTeams] = [
-    createTeamFinder(named),
-    createTeamFinder([...named, ...groups.values()]),
-  ];
+  const findNamedTeams = createTeamFinder(namedTeams);
+  const findTeams = createTeamFinder([...namedTeams, ...groups]);
+
   return all.map((assigned) => {
     const { attempt, keys } = assigned;
     if (assigned.question || assigned.isDecided) return assigned;
     const [team = keys, other] = findTeams(keys);
     if (other) return markAmbiguous(attempt, [...team, ...other], 'The submitter is on two teams.');
+
+    const shared = { ...assigned, keys: team };
     const label = findGroupLabel(attempt);
-    const isOpen =
-      label !== undefined && !people?.findExactGroup(label).length && findNamed(team).length === 0;
-    const open =
-      `${quote(label ?? '')} is a group, but only the members who uploaded are ` +
-      'known. List all its members in the decisions file.';
-    return { ...assigned, keys: team, ...(isOpen && { warning: open }) };
+    if (label === undefined) return shared;
+    const isOnRoster = people !== undefined && people.findExactGroup(label).length > 0;
+    if (isOnRoster || findNamedTeams(team).length > 0) return shared;
+    return { ...shared, warning: describeUnlistedGroup(label) };
   });
 }
 
@@ -300,7 +334,56 @@ function createOwner(
   };
 }
 
-/** @throws UsageError */
+/**
+ * Accepts a Canvas match despite its unrecognized words if the student is on a declared team. For a
+ * group submission, Canvas combines the group's name with one member's user ID.
+ */
+function acceptGroupName(
+  { sender }: Attempt,
+  match: Match | undefined,
+  teamMembers: ReadonlySet<StudentKey>,
+): Match | undefined {
+  if (sender.platform !== 'Canvas' || !match?.foreign) return match;
+  const isOnTeam = match.rows.every((row) => teamMembers.has(row));
+  return isOnTeam ? { kind: 'found', rows: match.rows } : match;
+}
+
+/** The assigned attempts and the match problems, indexed by the students whom they concern. */
+type StudentIndex = {
+  readonly owned: ReadonlyMap<StudentKey, readonly AssignedAttempt[]>;
+  readonly asked: ReadonlyMap<StudentKey, readonly MatchProblem[]>;
+  readonly matchProblems: readonly MatchProblem[];
+};
+
+function indexByStudent(all: readonly AssignedAttempt[], people: People | undefined): StudentIndex {
+  const owned = new Map<StudentKey, AssignedAttempt[]>();
+  const asked = new Map<StudentKey, MatchProblem[]>();
+  const matchProblems: MatchProblem[] = [];
+  for (const assigned of all) {
+    const { attempt, keys, question } = assigned;
+    for (const studentKey of keys) addTo(owned, studentKey, assigned);
+    if (!question || question.kind === 'found') continue;
+    const problem = { attempt, kind: question.kind, text: describeQuestion(people, question) };
+    matchProblems.push(problem);
+    for (const studentKey of [...question.rows, ...keys]) addTo(asked, studentKey, problem);
+  }
+  return { owned, asked, matchProblems };
+}
+
+/** Lists the roster's rows in order, followed by the submitters who aren't on it, sorted by ID. */
+function listOwners(
+  { owned, asked }: StudentIndex,
+  roster: Roster | undefined,
+  people: People | undefined,
+): Owner[] {
+  const create = (studentKey: StudentKey): Owner =>
+    createOwner(studentKey, owned.get(studentKey) ?? [], asked.get(studentKey) ?? [], people);
+  const rows = [...(roster?.rows.keys() ?? [])];
+  const offRoster = [...owned.keys()].filter((key) => typeof key === 'string').map(create);
+  return [...rows.map(create), ...offRoster.toSorted((a, b) => (a.id < b.id ? -1 : 1))];
+}
+
+/** Assigns attempts by the roster, then by decisions, then by team. @throws UsageError */
 export function findOwners(
   roster: Roster | undefined,
   attempts: readonly Attempt[],
@@ -310,44 +393,25 @@ export function findOwners(
   const { people, matches = [] } = roster ? matchStudents(roster, attempts) : {};
   if (people) decisions.assertWholeTeams(people);
   const sources = { people, decisions, history };
-  const members = new Set([...listDeclaredTeams(sources).values()].flat());
-  // For a group submission, Canvas combines the group's name with one member's user ID.
-  const accept = ({ sender }: Attempt, match: Match | undefined): Match | undefined =>
-    sender.platform === 'Canvas' && match?.foreign && match.rows.every((row) => members.has(row))
-      ? { kind: 'found', rows: match.rows }
-      : match;
-  const accepted = attempts.map((attempt, i) => accept(attempt, matches[i]));
-  const shown = attempts.map((attempt, i) => assignByRoster(attempt, accepted[i], history));
-  const assigned = shareInTeams(
-    shown.map((one) => applyDecision(one, sources)),
-    sources,
-  );
-  if (roster) assertRosterFits(roster, attempts, [...shown, ...assigned]);
-  const [owned, asked] = [
-    new Map<StudentKey, AssignedAttempt[]>(),
-    new Map<StudentKey, MatchProblem[]>(),
-  ];
-  const matchProblems: MatchProblem[] = [];
-  for (const one of assigned) {
-    const { attempt, keys, question: match } = one;
-    for (const studentKey of keys) addTo(owned, studentKey, one);
-    if (!match || match.kind === 'found') continue;
-    const question = { attempt, kind: match.kind, text: describeQuestion(people, match) };
-    matchProblems.push(question);
-    for (const studentKey of [...match.rows, ...keys]) addTo(asked, studentKey, question);
-  }
-  const create = (studentKey: StudentKey): Owner =>
-    createOwner(studentKey, owned.get(studentKey) ?? [], asked.get(studentKey) ?? [], people);
-  const offRoster = [...owned.keys()].filter((key) => typeof key === 'string').map(create);
-  const owners = [
-    ...[...(roster?.rows.keys() ?? [])].map(create),
-    ...offRoster.toSorted((a, b) => (a.id < b.id ? -1 : 1)),
-  ];
-  const certain = shown.filter((_, i) => !assigned[i]?.isDecided);
-  const matched = new Map(certain.map(({ attempt, keys }) => [attempt, onRoster(keys)]));
-  const chosen = new Set(attempts.filter((one) => decisions.find(listOwnNames(one))));
-  const unchecked = assigned.flatMap(({ attempt, question, isDecided }, i) =>
-    accepted[i]?.foreign && !question && !isDecided && !isOnlyInLedger(attempt) ? attempt : [],
-  );
-  return { owners, matchProblems, people, matched, chosen, unchecked };
+  const teamMembers = new Set([...listDeclaredTeams(sources).values()].flat());
+
+  // Each of these arrays has one element per attempt, in the same order.
+  const accepted = attempts.map((attempt, i) => acceptGroupName(attempt, matches[i], teamMembers));
+  const byRoster = attempts.map((attempt, i) => assignByRoster(attempt, accepted[i], history));
+  const byDecision = byRoster.map((assignment) => applyDecision(assignment, sources));
+  const assigned = shareInTeams(byDecision, sources);
+  if (roster) assertRosterFits(roster, attempts, [...byRoster, ...assigned]);
+
+  const index = indexByStudent(assigned, people);
+  const undecided = byRoster.filter((_, i) => !assigned[i]?.isDecided);
+  return {
+    owners: listOwners(index, roster, people),
+    matchProblems: index.matchProblems,
+    people,
+    matched: new Map(undecided.map(({ attempt, keys }) => [attempt, onRoster(keys)])),
+    chosen: new Set(attempts.filter((attempt) => decisions.find(listOwnNames(attempt)))),
+    unchecked: assigned.flatMap(({ attempt, question, isDecided }, i) =>
+      accepted[i]?.foreign && !question && !isDecided && !isOnlyInLedger(attempt) ? attempt : [],
+    ),
+  };
 }
