@@ -16,7 +16,8 @@ const GROUP = /\d|team|group|grup|groep|equip/;
  * number of unrecognized values in that part must exceed the threshold, and must be a majority.
  */
 const THRESHOLDS = { Canvas: 1, before: 2, after: 0 };
-type WordsByPosition = Partial<Record<keyof typeof THRESHOLDS, string[]>>;
+type Position = keyof typeof THRESHOLDS;
+type WordsByPosition = Partial<Record<Position, string[]>>;
 
 /**
  * Splits a file name into the words before and after the ID. For Canvas, returns the words of the
@@ -32,25 +33,45 @@ function splitAtId(people: People, { platform, text }: Sender): WordsByPosition 
   return at < 0 ? {} : { before: words.slice(0, at), after: words.slice(at + 1) };
 }
 
-/** Accepts ambiguous matches whose unrecognized words appear to be titles or group names. */
-export function acceptTitles(people: People, senders: readonly Sender[], matches: Match[]) {
-  const places = new Map(senders.map((one) => [one.key, splitAtId(people, one)]));
+/** Finds the positions in which the class's file names hold students' names rather than titles. */
+function findNamePositions(people: People, fileNames: readonly WordsByPosition[]): Position[] {
   const isKnown = (word: string): boolean =>
     [people.findWord(word), people.findName([word]), people.findId(word)].some((all) => all.length);
-  const named = (['Canvas', 'before', 'after'] as const).filter((place) => {
-    const all = [...places.values()].flatMap((one) => one[place]?.join(' ') ?? []);
-    const names = all.filter((text) => splitPlainWords(text).some(isKnown)).length;
-    return all.length - names <= Math.max(names, THRESHOLDS[place]);
+  return (['Canvas', 'before', 'after'] as const).filter((position) => {
+    const texts = fileNames.flatMap((words) => words[position]?.join(' ') ?? []);
+    const known = texts.filter((text) => splitPlainWords(text).some(isKnown)).length;
+    const unknown = texts.length - known;
+    return unknown <= Math.max(known, THRESHOLDS[position]);
   });
+}
+
+/** Whether the `foreign` words look like a name, by their capitals or by their position. */
+function looksLikeName(
+  fileName: WordsByPosition,
+  foreign: readonly string[],
+  namePositions: readonly Position[],
+): boolean {
+  const isForeign = (word: string): boolean =>
+    splitPlainWords(word).some((part) => foreign.includes(part));
+  const capitalized = Object.values(fileName)
+    .flat()
+    .filter((word) => isForeign(word) && /^\p{Lu}\p{L}+$/u.test(word));
+  if (capitalized.length > 1) return true;
+  return namePositions.some((position) => fileName[position]?.some(isForeign));
+}
+
+/** Accepts ambiguous matches whose unrecognized words appear to be titles or group names. */
+export function acceptTitles(people: People, senders: readonly Sender[], matches: Match[]) {
+  const fileNames = new Map(senders.map((sender) => [sender.key, splitAtId(people, sender)]));
+  const namePositions = findNamePositions(people, [...fileNames.values()]);
   return matches.map((match, i): Match => {
-    const own = places.get(senders[i]?.key ?? '') ?? {};
-    if (match.kind !== 'ambiguous' || !match.foreign || !(own.Canvas ?? own.before)) return match;
+    if (match.kind !== 'ambiguous' || !match.foreign) return match;
+    const fileName = fileNames.get(senders[i]?.key ?? '') ?? {};
+    if (!fileName.Canvas && !fileName.before) return match;
+
     const { rows, foreign } = match;
-    const pick = (words: readonly string[] = []): string[] =>
-      words.filter((word) => splitPlainWords(word).some((one) => foreign.includes(one)));
-    const capitals = pick(Object.values(own).flat()).filter((one) => /^\p{Lu}\p{L}+$/u.test(one));
-    const isName = capitals.length > 1 || named.some((place) => pick(own[place]).length > 0);
-    const isGroup = own.Canvas?.some((word) => GROUP.test(word));
-    return isName && !isGroup ? match : { kind: 'found', rows, foreign };
+    const isGroup = fileName.Canvas?.some((word) => GROUP.test(word));
+    if (!isGroup && looksLikeName(fileName, foreign, namePositions)) return match;
+    return { kind: 'found', rows, foreign };
   });
 }
