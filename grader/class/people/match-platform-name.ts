@@ -52,6 +52,18 @@ function matchWholeName(people: People, name: string, order: NameOrder): Match {
   return { kind: 'ambiguous', rows: [...new Set([...inOrder, ...reordered])] };
 }
 
+/**
+ * Finds the students whose login is one of the parts of a display name. A part that could be a word
+ * of a name counts only if the other parts are that student's name.
+ */
+function findRowsByLogin(people: People, parts: readonly string[]): number[] {
+  return parts.flatMap((part, i) => {
+    const named = listRows(people.findName(splitName(parts.toSpliced(i, 1).join(' '))));
+    const isNoName = /\d{3}|\p{L}\d|@/u.test(part);
+    return listRows(people.findId(part)).filter((row) => isNoName || named.includes(row));
+  });
+}
+
 /** Matches a display name, which may start with a login or group: `ada1 Ada Lovelace`. */
 function matchLabel(people: People, { platform, text }: Sender, order: NameOrder): Match {
   // Canvas writes `Lovelace, Ada` as `lovelaceada`.
@@ -59,24 +71,17 @@ function matchLabel(people: People, { platform, text }: Sender, order: NameOrder
     return judgeRows(people, listRows(people.findName(splitPlainWords(text))), true);
   const whole = matchWholeName(people, text, order);
   if (whole.kind !== 'unknown') return whole;
+
   const parts = text.split(/[\s_]+/);
-  const byLogin = parts.flatMap((part, i) => {
-    const named = listRows(people.findName(splitName(parts.toSpliced(i, 1).join(' '))));
-    const isNoName = /\d{3}|\p{L}\d|@/u.test(part);
-    return listRows(people.findId(part)).filter((row) => isNoName || named.includes(row));
-  });
-  const rest = parts.filter((part) => people.findId(part).length === 0).join(' ');
-  const others =
-    byLogin.length > 0 ? findConflictingRows(people, splitPlainWords(rest), byLogin) : [];
-  if (others.length > 0)
-    return { kind: 'ambiguous', rows: [...byLogin, ...others], why: DISAGREEMENT };
-  if (byLogin.length > 0)
-    return checkAdjacentWords(
-      people,
-      splitPlainWords(rest),
-      judgeRows(people, [...new Set(byLogin)]),
-    );
-  return matchWholeName(people, text.split(' - ').at(-1) ?? '', order);
+  const byLogin = findRowsByLogin(people, parts);
+  if (byLogin.length === 0) return matchWholeName(people, text.split(' - ').at(-1) ?? '', order);
+
+  const otherParts = parts.filter((part) => people.findId(part).length === 0);
+  const otherWords = splitPlainWords(otherParts.join(' '));
+  const conflicting = findConflictingRows(people, otherWords, byLogin);
+  if (conflicting.length > 0)
+    return { kind: 'ambiguous', rows: [...byLogin, ...conflicting], why: DISAGREEMENT };
+  return checkAdjacentWords(people, otherWords, judgeRows(people, [...new Set(byLogin)]));
 }
 
 /**
@@ -90,21 +95,23 @@ function matchPlatformId(people: People, sender: Sender, label: Match): Match {
     platform === 'Moodle'
       ? people.findParticipant(number)
       : listRows(people.findId(number).filter(({ column }) => column === Canvas));
-  if (rows.length === 0 && label.kind === 'unknown') return label;
   if (rows.length === 0) {
+    if (label.kind === 'unknown') return label;
     const why = `This name is on the roster, but not with the ID ${number}.`;
     return { kind: 'ambiguous', rows: label.rows, why };
   }
-  const isConflicting = label.kind !== 'unknown' && !label.rows.some((row) => rows.includes(row));
-  const words = splitPlainWords(sender.text);
-  // In an anonymous Moodle submission, the name is just the word for "participant".
-  const isNamed = label.kind === 'unknown' && (platform === 'Canvas' || words.length > 1);
-  if (!isConflicting)
+
+  if (label.kind === 'unknown') {
+    const words = splitPlainWords(sender.text);
+    // In an anonymous Moodle submission, the name is just the word for "participant".
+    const isNamed = platform === 'Canvas' || words.length > 1;
     return checkAdjacentWords(people, isNamed ? words : [], judgeRows(people, rows));
+  }
+  if (label.rows.some((row) => rows.includes(row))) return judgeRows(people, rows);
+
   // Moodle renumbers participants for each assignment, so this may be the wrong worksheet.
   const ask = platform === 'Moodle' ? ' Is the worksheet from a different assignment?' : '';
-  const why = `${DISAGREEMENT}${ask}`;
-  return { kind: 'ambiguous', rows: [...rows, ...label.rows], why };
+  return { kind: 'ambiguous', rows: [...rows, ...label.rows], why: `${DISAGREEMENT}${ask}` };
 }
 
 /** Matches a Gradescope submitter. Their email, ID and name must not match different students. */
@@ -132,7 +139,8 @@ function matchSubmitters(people: People, submitters: readonly Submitter[]): Matc
   const matches = submitters.map((one) => matchSubmitter(people, one));
   const rows = [...new Set(matches.flatMap((one) => one.rows))];
   const ambiguous = matches.find(({ kind }) => kind === 'ambiguous');
-  if (ambiguous ?? rows.length === 0) return { ...(ambiguous ?? { kind: 'unknown' }), rows };
+  if (ambiguous) return { ...ambiguous, rows };
+  if (rows.length === 0) return { kind: 'unknown', rows };
   const offRoster = submitters.filter((_, i) => matches[i]?.kind === 'unknown');
   const names = offRoster.map(({ name, email }) => quote(email || name)).join(', ');
   return {
