@@ -95,26 +95,42 @@ function indexPeople(people: readonly Person[], list: Evidence['list']): Map<str
   return places;
 }
 
+/** Lists the pairs of indexes that share a key which nobody else in either list has. */
+function listCandidates(
+  older: readonly Person[],
+  newer: readonly Person[],
+  list: Evidence['list'],
+): { oldIndex: number; newIndex: number }[] {
+  const oldIndexes = indexPeople(older, list);
+  return [...indexPeople(newer, list)].flatMap(([key, [newIndex, newRival]]) => {
+    const [oldIndex, oldRival] = oldIndexes.get(key) ?? [];
+    if (oldIndex === undefined || newIndex === undefined) return [];
+    return oldRival === undefined && newRival === undefined ? [{ oldIndex, newIndex }] : [];
+  });
+}
+
 /** Maps each index in `newer` to the same person's index in `older`. Omits uncertain matches. */
 export function pairPeople(
   older: readonly Person[],
   newer: readonly Person[],
 ): Map<number, number> {
-  const [pairs, taken] = [new Map<number, number>(), new Set<number>()];
-  const [oldNames, newNames] = [older, newer].map((all) => new Set(all.map(({ name }) => name)));
+  const oldNames = new Set(older.map(({ name }) => name));
+  const newNames = new Set(newer.map(({ name }) => name));
+  // If the ID and the name match different rows, one of the lists is wrong.
+  const isSwapped = (before: Person, after: Person): boolean =>
+    before.name !== after.name && newNames.has(before.name) && oldNames.has(after.name);
+
+  const pairs = new Map<number, number>();
+  const taken = new Set<number>();
   for (const { list, fits } of EVIDENCE) {
     if (pairs.size === Math.min(older.length, newer.length)) break;
-    const before = indexPeople(older, list);
-    for (const [key, [now = -1, rival]] of indexPeople(newer, list)) {
-      const [then = -1, oldRival] = before.get(key) ?? [];
-      const [one, other] = [older[then], newer[now]];
-      if (!one || !other || (rival ?? oldRival) !== undefined) continue;
-      // If the ID and the name match different rows, one of the lists is wrong.
-      const isSwapped =
-        one.name !== other.name && newNames?.has(one.name) && oldNames?.has(other.name);
-      if (pairs.has(now) || taken.has(then) || isSwapped || !fits(one, other)) continue;
-      pairs.set(now, then);
-      taken.add(then);
+    for (const { oldIndex, newIndex } of listCandidates(older, newer, list)) {
+      if (pairs.has(newIndex) || taken.has(oldIndex)) continue;
+      const before = older[oldIndex];
+      const after = newer[newIndex];
+      if (!before || !after || isSwapped(before, after) || !fits(before, after)) continue;
+      pairs.set(newIndex, oldIndex);
+      taken.add(oldIndex);
     }
   }
   return pairs;
