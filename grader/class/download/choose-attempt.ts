@@ -56,37 +56,53 @@ function findCommonSign(...signs: readonly number[]): number {
   return other === undefined ? first || 0 : 0;
 }
 
+/** Compares by what is certain: a recorded replacement, the platform's order, or the timestamps. */
+function compareByRecords(a: Attempt, b: Attempt, { lab, findMoment }: OrderEvidence): number {
+  const isReplaced = ({ history }: Attempt): boolean =>
+    history?.entries[lab.id]?.replacedIn !== undefined;
+  const byReplacement = Number(isReplaced(b)) - Number(isReplaced(a));
+
+  const isSamePlatform = a.sender.platform === b.sender.platform;
+  const byPlatform = isSamePlatform ? (a.order ?? NaN) - (b.order ?? NaN) : 0;
+
+  const timeA = findMoment(a);
+  const timeB = findMoment(b);
+  const hasSameClock =
+    timeA && timeB && (timeA.offset === undefined) === (timeB.offset === undefined);
+  const byTime = hasSameClock ? toInstant(timeA) - toInstant(timeB) : 0;
+  return byReplacement || byPlatform || byTime;
+}
+
 /** Positive if `a` is later than `b`, negative if it is earlier, and 0 if the order is unknown. */
-function compareAttempts(
-  a: Attempt,
-  b: Attempt,
-  { lab, findMoment, isChosen }: OrderEvidence,
-): number {
-  const [one, other] = [a, b].map(({ history }) => history?.entries[lab.id]);
+function compareAttempts(a: Attempt, b: Attempt, evidence: OrderEvidence): number {
+  const certain = compareByRecords(a, b, evidence);
+  if (certain) return certain;
+
+  const { lab, isChosen } = evidence;
+  const byDecision = Number(isChosen(a)) - Number(isChosen(b));
   const isSamePlatform = a.sender.platform === b.sender.platform;
   const isPlain = isSamePlatform && !a.sender.platform;
-  const [at, otherAt] = [findMoment(a), findMoment(b)];
-  const hasSameClock =
-    at && otherAt && (at.offset === undefined) === (otherAt.offset === undefined);
-  const certain =
-    Number(other?.replacedIn !== undefined) - Number(one?.replacedIn !== undefined) ||
-    (isSamePlatform ? (a.order ?? NaN) - (b.order ?? NaN) : 0) ||
-    (hasSameClock ? toInstant(at) - toInstant(otherAt) : 0);
-  if (certain) return certain;
-  const decided = Number(isChosen(a)) - Number(isChosen(b));
-  if (!one || !other || one.lastRun === other.lastRun) {
+  const entryA = a.history?.entries[lab.id];
+  const entryB = b.history?.entries[lab.id];
+  if (!entryA || !entryB || entryA.lastRun === entryB.lastRun) {
     const byFile = a.modified - b.modified;
-    return (isPlain && byFile ? findCommonSign(byFile, compareNames(a, b)) : 0) || decided;
+    if (!isPlain || !byFile) return byDecision;
+    return findCommonSign(byFile, compareNames(a, b)) || byDecision;
   }
+
   // An attempt that first appeared in a later run is newer, unless file times or names disagree.
-  const byRun = one.firstRun - other.firstRun;
-  if (one.lastRun === 0 || other.lastRun === 0) return byRun;
-  if (isPlain)
-    return findCommonSign(byRun, one.modified - other.modified, compareNames(a, b)) || decided;
+  const byRun = entryA.firstRun - entryB.firstRun;
+  if (entryA.lastRun === 0 || entryB.lastRun === 0) return byRun;
+  if (isPlain) {
+    const byFile = entryA.modified - entryB.modified;
+    return findCommonSign(byRun, byFile, compareNames(a, b)) || byDecision;
+  }
+
   // Run order is unreliable if the later attempt came from a platform and the earlier one came from
   // elsewhere. For example, an emailed fix may be graded before an older platform download.
-  const isOrdered = isSamePlatform || !(byRun > 0 ? a : b).sender.platform;
-  return (isOrdered ? byRun : 0) || decided;
+  const later = byRun > 0 ? a : b;
+  if (!isSamePlatform && later.sender.platform) return byDecision;
+  return byRun || byDecision;
 }
 
 function listWarnings(counting: Attempt, earlier: readonly Attempt[], lab: Lab): string[] {
