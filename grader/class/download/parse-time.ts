@@ -120,6 +120,29 @@ export type Moment = {
 
 const MAX_OFFSET_HOURS = 14;
 
+type TimeOfDay = {
+  readonly hour: number;
+  readonly minute: number;
+  readonly second: number;
+  /** The UTC offset in minutes, if the text has one. */
+  readonly offset: number | undefined;
+};
+
+/** Parses the text after a date. Returns undefined if it isn't a valid time of day. */
+function readTimeOfDay(text: string): TimeOfDay | undefined {
+  const [, before = '', writtenHour, , minute, second = 0, after = ''] =
+    TIME_OF_DAY.exec(text.trim().toLowerCase()) ?? [];
+  const [zone = '', sign, zoneHours = 0, zoneMinutes = 0] = ZONE.exec(after) ?? [];
+  const beside = `${before} ${after.slice(0, after.length - zone.length)}`;
+  const hour = readHour(Number(writtenHour), beside);
+  const isValid = Math.max(Number(minute), Number(second), Number(zoneMinutes)) < 60;
+  if (hour === undefined || !isValid || Number(zoneHours) > MAX_OFFSET_HOURS) return undefined;
+
+  const ahead = (sign === '-' ? -1 : 1) * (60 * Number(zoneHours) + Number(zoneMinutes));
+  const offset = zone === '' ? undefined : ahead;
+  return { hour, minute: Number(minute), second: Number(second), offset };
+}
+
 /** Parses a date and time. Returns undefined if it's unrecognized or ambiguous. */
 export function parseMoment(text: string): Moment | undefined {
   const plain = text
@@ -127,16 +150,14 @@ export function parseMoment(text: string): Moment | undefined {
     .replaceAll(/\p{Cf}/gu, '')
     .replaceAll('−', '-');
   const [year = 0, month = 0, day = 0, rest = ''] = findDay(plain) ?? [];
-  const [, before = '', hour, , minute, second = 0, after = ''] =
-    TIME_OF_DAY.exec(rest.trim().toLowerCase()) ?? [];
-  const [zone = '', sign, ahead = 0, minutes = 0] = ZONE.exec(after) ?? [];
-  const hours = readHour(Number(hour), `${before} ${after.slice(0, after.length - zone.length)}`);
-  const isValid = Math.max(Number(minute), Number(second), Number(minutes)) < 60;
-  if (hours === undefined || !isValid || Number(ahead) > MAX_OFFSET_HOURS) return undefined;
-  const date = new Date(Date.UTC(year, month - 1, day, hours, Number(minute), Number(second)));
+  const timeOfDay = readTimeOfDay(rest);
+  if (!timeOfDay) return undefined;
+
+  const { hour, minute, second, offset } = timeOfDay;
+  const date = new Date(Date.UTC(year, month - 1, day, hour, minute, second));
+  // `Date` turns a day that doesn't exist, such as February 30, into one in the next month.
   if (date.getUTCMonth() !== month - 1 || date.getUTCDate() !== day) return undefined;
-  const offset = (sign === '-' ? -1 : 1) * (60 * Number(ahead) + Number(minutes));
-  return { time: date.getTime(), ...(zone !== '' && { offset }) };
+  return { time: date.getTime(), ...(offset !== undefined && { offset }) };
 }
 
 /** Parses a deadline entered by an instructor. A date without a time means 23:59. */
