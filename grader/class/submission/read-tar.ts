@@ -30,48 +30,88 @@ const createReader = (path: string, content: Buffer | undefined) => async (): Pr
   throw new RefusedError(`${quote(path)} is hidden or too large, so it was not unpacked.`);
 };
 
-/** Lists a tar or a tar.gz, and keeps in memory the files that may be read. @throws RefusedError */
-export async function listTar(
-  bytes: Buffer,
-  shown: string,
-  budget: UploadBudget,
-): Promise<ArchiveEntry[]> {
-  const entries: ArchiveEntry[] = [];
-  const files = new Map<string, ArchiveEntry>();
-  /** Charge for each file's declared size up front, to reject huge files before unpacking them. */
-  let [paid, unpacked, announced] = [isGzip(bytes) ? 0 : bytes.length, 0, 0];
-  const pay = (): void => {
-    const due = Math.max(paid, unpacked, announced);
-    budget.spend('bytes', due - paid);
-    paid = due;
-  };
-  const addFile = (header: TarHeader): Buffer | undefined => {
+/**
+ * Charges a budget for the larger of two sizes: what has been unpacked, and what the headers have
+ * declared. Charging for a file's declared size up front rejects a huge file before it's unpacked.
+ */
+class SizeMeter {
+  unpacked = 0;
+  #declared = 0;
+  #paid: number;
+  readonly #budget: UploadBudget;
+
+  /** @param paid the number of bytes that the budget has already been charged for */
+  constructor(budget: UploadBudget, paid: number) {
+    this.#budget = budget;
+    this.#paid = paid;
+  }
+
+  addUnpacked(size: number): void {
+    this.unpacked += size;
+    this.#pay();
+  }
+
+  addDeclared(size: number): void {
+    this.#declared += size;
+    this.#pay();
+  }
+
+  #pay(): void {
+    const due = Math.max(this.#paid, this.unpacked, this.#declared);
+    this.#budget.spend('bytes', due - this.#paid);
+    this.#paid = due;
+  }
+}
+
+/** Collects an archive's entries from its headers. */
+class TarListing {
+  readonly entries: ArchiveEntry[] = [];
+  readonly #files = new Map<string, ArchiveEntry>();
+
+  /** Adds an entry. Returns the buffer to fill with its content, if the content is needed. */
+  add(header: TarHeader): Buffer | undefined {
     const { name: path, type, size, modified, target } = header;
-    budget.spend('listed', 1);
-    budget.spendOnHeader(path.length);
-    announced += size;
-    pay();
-    // If a file is added twice, tar stores the second copy as a hard link to the same path.
-    const original = type === HARD_LINK ? files.get(target) : undefined;
-    if (original) return void (target === path || entries.push({ ...original, path }));
+    const original = type === HARD_LINK ? this.#files.get(target) : undefined;
+    if (original) {
+      // If a file is added twice, tar stores the second copy as a hard link to the same path.
+      if (target !== path) this.entries.push({ ...original, path });
+      return undefined;
+    }
+
     // The old v7 format marks a folder only with a trailing slash.
     const kind = path.endsWith('/') ? 'folder' : (KINDS[type] ?? 'other');
     const isKept = kind === 'file' && size > 0 && isNeeded(header);
     const content = isKept ? Buffer.allocUnsafe(size) : undefined;
     const read = size === 0 ? readNothing : createReader(path, content);
     const entry = { path, kind, size, modified, read };
-    entries.push(entry);
-    if (kind === 'file') files.set(path, entry);
+    this.entries.push(entry);
+    if (kind === 'file') this.#files.set(path, entry);
     return content;
+  }
+}
+
+/** Lists a tar or a tar.gz, and keeps in memory the files that may be read. @throws RefusedError */
+export async function listTar(
+  bytes: Buffer,
+  shown: string,
+  budget: UploadBudget,
+): Promise<ArchiveEntry[]> {
+  const listing = new TarListing();
+  const meter = new SizeMeter(budget, isGzip(bytes) ? 0 : bytes.length);
+  const addFile = (header: TarHeader): Buffer | undefined => {
+    budget.spend('listed', 1);
+    budget.spendOnHeader(header.name.length);
+    meter.addDeclared(header.size);
+    return listing.add(header);
   };
   const parser = new TarParser(addFile, () => budget.spend('bytes', BYTES_PER_FIELD));
+
   try {
     for await (const chunk of isGzip(bytes) ? gunzip(bytes, budget) : [bytes]) {
-      unpacked += chunk.length;
-      pay();
+      meter.addUnpacked(chunk.length);
       parser.write(chunk);
     }
-    if (parser.isWhole && unpacked > 0) return entries;
+    if (parser.isWhole && meter.unpacked > 0) return listing.entries;
   } catch (error) {
     if (error instanceof RefusedError) throw error;
   }
