@@ -72,7 +72,8 @@ function readFile(file: Buffer, size: number): Buffer {
  * @param place the path, as a buffer if it might not be valid UTF-8
  */
 export function openOnDisk(place: string | Buffer, shown: string): Item {
-  const [bytes, file] = [Buffer.from(place), place.toString()];
+  const bytes = Buffer.from(place);
+  const file = place.toString();
   const stats = fs.lstatSync(bytes);
   const { size, mtimeMs: modified } = stats;
   const openInner = (name: Buffer): Item =>
@@ -101,33 +102,48 @@ type EntryWithin = { readonly entry: ArchiveEntry; readonly rest: string };
 
 const listNothing = (): Item[] => [];
 
+function createFileItem(name: string, outer: string, entry: ArchiveEntry): Item {
+  const { kind, size, packedSize = 0, modified, read } = entry;
+  const place = joinPath(outer, name);
+  return { name, path: place, kind, size, packedSize, modified, read, list: listNothing };
+}
+
+/** Creates a folder whose contents, `inner`, aren't arranged until the folder is listed. */
+function createFolderItem(
+  name: string,
+  outer: string,
+  { modified, read }: ArchiveEntry,
+  inner: readonly EntryWithin[],
+): Item {
+  const place = joinPath(outer, name);
+  const list: Item['list'] = (onCount) => {
+    const items = arrangeLevel(inner, place);
+    onCount?.(items.length);
+    return items;
+  };
+  return { name, path: place, kind: 'folder', size: 0, modified, read, list };
+}
+
 /** Builds the tree lazily, one level at a time, because a 64 KB path can nest 32,000 folders. */
 function arrangeLevel(entries: readonly EntryWithin[], outer: string): Item[] {
   const items: Item[] = [];
   const folders = new Map<string, EntryWithin[]>();
-  const enter = (name: string, { modified, read }: ArchiveEntry): EntryWithin[] => {
-    const inner: EntryWithin[] = [];
-    const place = joinPath(outer, name);
-    const list: Item['list'] = (onCount) => {
-      const all = arrangeLevel(inner, place);
-      onCount?.(all.length);
-      return all;
-    };
-    items.push({ name, path: place, kind: 'folder', size: 0, modified, read, list });
-    folders.set(name, inner);
-    return inner;
-  };
   for (const { entry, rest } of entries) {
-    const end = rest.indexOf('/');
-    const name = end < 0 ? rest : rest.slice(0, end);
-    const { kind, size, packedSize = 0, modified, read } = entry;
-    if (end < 0 && kind !== 'folder') {
-      const place = joinPath(outer, name);
-      items.push({ name, path: place, kind, size, packedSize, modified, read, list: listNothing });
-    } else {
-      const inner = folders.get(name) ?? enter(name, entry);
-      if (end >= 0) inner.push({ entry, rest: rest.slice(end + 1) });
+    const slash = rest.indexOf('/');
+    const isNested = slash >= 0;
+    const name = isNested ? rest.slice(0, slash) : rest;
+    if (!isNested && entry.kind !== 'folder') {
+      items.push(createFileItem(name, outer, entry));
+      continue;
     }
+
+    let inner = folders.get(name);
+    if (!inner) {
+      inner = [];
+      folders.set(name, inner);
+      items.push(createFolderItem(name, outer, entry, inner));
+    }
+    if (isNested) inner.push({ entry, rest: rest.slice(slash + 1) });
   }
   return items.toSorted(byName);
 }
