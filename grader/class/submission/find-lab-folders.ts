@@ -72,17 +72,23 @@ export const looksLikeWork = (items: readonly Item[]): boolean =>
 /** Returns the lab that matches the most file names. @throws RefusedError if it's ambiguous */
 function guessLab(items: readonly Item[], labsToGrade: readonly Lab[]): Lab | undefined {
   const counts = LABS.map((lab) => listOwnFiles(lab, items).length);
-  const best = LABS.filter((_, i) => counts[i] === Math.max(1, ...counts));
-  const isWanted = (one: Lab): boolean => labsToGrade.some(({ id }) => id === one.id);
-  const asked = best.length > 1 ? best.filter(isWanted) : best;
-  const [lab, other] = asked.length > 1 ? asked.filter(({ elective }) => !elective) : asked;
-  if (!best[0] || (lab && !other)) return lab;
-  const names = listOwnFiles(best[0], items)
+  const most = Math.max(1, ...counts);
+  const best = LABS.filter((_, i) => counts[i] === most);
+  const [first] = best;
+  if (!first) return undefined;
+
+  // Break a tie in favor of the labs being graded, and then of those that aren't electives.
+  let tied = best;
+  if (tied.length > 1) tied = tied.filter((lab) => labsToGrade.some(({ id }) => id === lab.id));
+  if (tied.length > 1) tied = tied.filter(({ elective }) => !elective);
+  if (tied.length === 1) return tied[0];
+
+  const names = listOwnFiles(first, items)
     .slice(0, 10)
     .map(({ name }) => quote(name));
   throw new RefusedError(
     `Can't tell which lab this is: it has ${names.join(', ')}, but no folder like ` +
-      `labs/${best[0].folder}.`,
+      `labs/${first.folder}.`,
   );
 }
 
