@@ -45,38 +45,48 @@ export function matchGradebookColumns(header: readonly string[], typed: string):
 export const isSameName = (one: string, other: string): boolean =>
   simplify(one) === simplify(other);
 
-/** Returns the index of the one grade column that matches `typed`. @throws UsageError */
-export function findGradebookColumn(roster: Roster, typed: string): number {
-  const { header, file, columns, rows } = roster;
+const quoteColumns = (header: readonly string[], columns: readonly number[]): string =>
+  columns
+    .slice(0, MAX_NAMED_COLUMNS)
+    .map((i) => quote(header[i] ?? ''))
+    .join(', ');
+
+/** Returns the index of the one column that matches `typed`. @throws UsageError */
+function findOnlyColumn({ header, file }: Roster, typed: string): number {
   const wanted = simplify(typed);
-  const find = (fits: (name: string) => boolean): number[] => findColumns(header, fits);
-  const list = (places: readonly number[]): string =>
-    places
-      .slice(0, MAX_NAMED_COLUMNS)
-      .map((i) => quote(header[i] ?? ''))
-      .join(', ');
-  const exact = find((name) => name === wanted);
   const found = matchGradebookColumns(header, typed);
   const [column, other] = found;
   if (column === undefined) {
-    const near = find((name) => name.includes(wanted));
-    const has =
-      near.length > 0 ? `Did you mean ${list(near)}?` : `Its columns are ${list(find(Boolean))}.`;
-    throw new UsageError(`No column in ${file} begins with ${quote(typed)}. ${has}`);
+    const similar = findColumns(header, (name) => name.includes(wanted));
+    const hint =
+      similar.length > 0
+        ? `Did you mean ${quoteColumns(header, similar)}?`
+        : `Its columns are ${quoteColumns(header, findColumns(header, Boolean))}.`;
+    throw new UsageError(`No column in ${file} begins with ${quote(typed)}. ${hint}`);
   }
-  if (other !== undefined)
+  if (other !== undefined) {
+    const isWholeName = header.some((name) => simplify(name) === wanted);
     throw new UsageError(
-      `Several columns in ${file} begin with ${quote(typed)}: ${list(found)}. ` +
-        (exact.length > 0 ? 'Rename one of them.' : 'Pass more of the name to --column.'),
+      `Several columns in ${file} begin with ${quote(typed)}: ${quoteColumns(header, found)}. ` +
+        (isWholeName ? 'Rename one of them.' : 'Pass more of the name to --column.'),
     );
-  const identifiesStudents = [...columns.ids, ...columns.names.flat()].includes(column);
-  if (
-    identifiesStudents &&
-    rows.every((row) => isPointsPossible(row) || row[column]?.trim() || !row[0])
-  )
-    throw new UsageError(`${list(found)} identifies students. Choose a grade column.`);
-  if (/read only/.test(rows.find(isPointsPossible)?.[column] ?? ''))
-    throw new UsageError(`Canvas computes ${list(found)} itself. Choose an assignment's column.`);
+  }
+  return column;
+}
+
+/** Whether the column holds names or IDs, and has one for every student. */
+const identifiesStudents = ({ columns, rows }: Roster, column: number): boolean =>
+  [...columns.ids, ...columns.names.flat()].includes(column) &&
+  rows.every((row) => isPointsPossible(row) || row[column]?.trim() || !row[0]);
+
+/** Returns the index of the one grade column that matches `typed`. @throws UsageError */
+export function findGradebookColumn(roster: Roster, typed: string): number {
+  const column = findOnlyColumn(roster, typed);
+  const shown = quoteColumns(roster.header, [column]);
+  if (identifiesStudents(roster, column))
+    throw new UsageError(`${shown} identifies students. Choose a grade column.`);
+  if (/read only/.test(roster.rows.find(isPointsPossible)?.[column] ?? ''))
+    throw new UsageError(`Canvas computes ${shown} itself. Choose an assignment's column.`);
   return column;
 }
 
