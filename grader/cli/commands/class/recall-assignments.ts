@@ -5,7 +5,7 @@ import type { GradeSettings } from '../../../class/grading/grade-job.ts';
 import type { Journal } from '../../../class/grading/journal.ts';
 import type { Roster } from '../../../class/people/roster.ts';
 import { quote } from '../../../class/submission/items.ts';
-import { showKey } from '../../../class/tables/cells.ts';
+import { showKey, type Cells } from '../../../class/tables/cells.ts';
 import type { ClassFiles } from '../../../class/tables/class-files.ts';
 import { locateColumns } from '../../../class/term/follow-columns.ts';
 import {
@@ -65,6 +65,23 @@ type SavedTable = {
   readonly roster: Roster | undefined;
 };
 
+/** What the command line asks for. */
+type TypedCommand = {
+  readonly words: readonly string[];
+  readonly flags: Flags<'class'>;
+  readonly only: string | undefined;
+  /** The suite that `--suites` names, and its description for the ledger. */
+  readonly suite: CustomSuite | undefined;
+  readonly savedSuite: SavedSuite | undefined;
+};
+
+/** The targets to grade, and the gradebook column that receives their scores, if any. */
+type Selection = {
+  readonly targets: readonly GradeTarget[];
+  readonly title: string | undefined;
+  readonly column: number | undefined;
+};
+
 async function describeSuite(suite: CustomSuite, savedPath: string): Promise<SavedSuite> {
   const texts = [...(await readSuiteFiles(suite))].map(([file, bytes]) => [
     file,
@@ -92,55 +109,91 @@ function findSuiteFolder(item: GradeItem | undefined, table: KnownTable): string
   );
 }
 
-/** Matches each column to a grade item, reusing the saved `--column`. @throws UsageError */
-function matchItems(
+/** Loads the suite that `--suites` names, and reads `--only`. @throws UsageError */
+async function readCommand(
   words: readonly string[],
   flags: Flags<'class'>,
-  typed: { readonly suite: CustomSuite | undefined; readonly saved: SavedSuite | undefined },
+  files: ClassFiles,
+): Promise<TypedCommand> {
+  const suite = await loadTypedSuite(flags);
+  const folder = resolveTypedPath(flags.suites ?? '');
+  const savedSuite = suite && (await describeSuite(suite, relativeToTable(files, folder)));
+  return { words, flags, only: readSettings(flags).only, suite, savedSuite };
+}
+
+/** Looks up a target's grade item, and the item whose suite and flags it inherits. */
+function matchItem(
+  target: GradeTarget,
+  column: number | undefined,
+  { only, suite, savedSuite }: TypedCommand,
   table: KnownTable,
-): {
-  title: string | undefined;
-  column: number | undefined;
-  skipped: string[];
-  matches: ItemMatch[];
-} {
-  const { only } = readSettings(flags);
-  const suiteName = typed.suite && path.basename(typed.suite.folder);
-  const match = (target: GradeTarget, column?: number): ItemMatch => {
-    const names = { target: nameTarget(target, only), name: suggestName(target, only, suiteName) };
-    const query: ItemQuery = { lab: target.lab.id, ...names, column, suite: typed.saved };
-    const item = findGradeItem(query, table);
-    return { target, query, item, previous: findPredecessor(query, table) ?? item };
+): ItemMatch {
+  const query: ItemQuery = {
+    lab: target.lab.id,
+    target: nameTarget(target, only),
+    name: suggestName(target, only, suite && path.basename(suite.folder)),
+    column,
+    suite: savedSuite,
   };
-  let [targets, title] = [readTargets(words, flags, typed.suite?.lab), flags.column];
-  let column: number | undefined;
+  const item = findGradeItem(query, table);
+  return { target, query, item, previous: findPredecessor(query, table) ?? item };
+}
+
+/** Finds the gradebook column that an earlier run's `--column` chose. @throws UsageError */
+function recallColumn(
+  command: TypedCommand,
+  table: KnownTable,
+  roster: Roster,
+): Selection | undefined {
+  const { words, flags, suite } = command;
+  // A gradebook column holds the total of all requested parts, so look them up as one target.
+  const targets = readTargets(words, { ...flags, column: '' }, suite?.lab);
+  const item = targets[0] && matchItem(targets[0], undefined, command, table).item;
+  if (item?.column === undefined) return undefined;
+  return { targets, title: item.column, column: requireColumn(item, roster, table) };
+}
+
+/** Reads the targets, and uses the typed `--column` or else the saved one. @throws UsageError */
+function selectTargets(command: TypedCommand, table: KnownTable): Selection {
+  const { words, flags, only, suite } = command;
+  const targets = readTargets(words, flags, suite?.lab);
+  const title = flags.column;
   if (title !== undefined) {
     const [target, other] = targets;
     if (!target || other)
       throw new UsageError('--column requires a single lab: npm run class -- SUBMISSIONS/ lab3');
-    column = findTypedColumn(
-      title,
-      { lab: target.lab.id, target: nameTarget(target, only) },
-      table,
-    );
-  } else if (table.roster && new Set(targets.map(({ lab }) => lab.id)).size === 1) {
-    // A gradebook column holds the total of all requested parts, so look them up as one target.
-    const whole = readTargets(words, { ...flags, column: '' }, typed.suite?.lab);
-    const item = whole[0] && match(whole[0]).item;
-    if (item?.column !== undefined)
-      [targets, title, column] = [whole, item.column, requireColumn(item, table.roster, table)];
+    const names = { lab: target.lab.id, target: nameTarget(target, only) };
+    return { targets, title, column: findTypedColumn(title, names, table) };
   }
-  // A suite can leave parts out. It's an error only if that leaves nothing to grade.
+  const isSingleLab = new Set(targets.map(({ lab }) => lab.id)).size === 1;
+  const recalled =
+    table.roster && isSingleLab ? recallColumn(command, table, table.roster) : undefined;
+  return recalled ?? { targets, title: undefined, column: undefined };
+}
+
+/** Drops the parts for which the suite has no scenarios, and returns a remark about each. */
+function skipUntestedParts(targets: readonly GradeTarget[], suite: CustomSuite | undefined) {
   const tested = targets.filter(
-    ({ part }) => typed.suite?.lab.parts.find(({ id }) => id === part?.id)?.scenarios.length !== 0,
+    ({ part }) => suite?.lab.parts.find(({ id }) => id === part?.id)?.scenarios.length !== 0,
   );
+  // A suite can leave parts out. It's an error only if that leaves nothing to grade.
   const graded = tested.length > 0 ? tested : targets;
   const skipped = targets
     .filter((target) => !graded.includes(target))
     .map((target) => `The suite has no scenarios for ${nameTarget(target)}, so it was skipped.`);
-  const matches = graded.map((target) => match(target, column));
-  return { title, column, skipped, matches };
+  return { graded, skipped };
 }
+
+/** Matches each column to a grade item, reusing the saved `--column`. @throws UsageError */
+function matchItems(command: TypedCommand, table: KnownTable) {
+  const { targets, title, column } = selectTargets(command, table);
+  const { graded, skipped } = skipUntestedParts(targets, command.suite);
+  const matches = graded.map((target) => matchItem(target, column, command, table));
+  const previous = matches.find((match) => match.previous)?.previous;
+  return { title, column, skipped, matches, previous };
+}
+
+type MatchedItems = ReturnType<typeof matchItems>;
 
 /** Finds the suite that a run without `--suites` reuses. @throws UsageError */
 function recallSuiteFolder(
@@ -237,6 +290,57 @@ const describeKnownTable = ({ files, ledger, journal, roster }: SavedTable): Kno
   pairs: locateColumns(ledger, roster),
 });
 
+/** Chooses the suite and flags. Typed values take priority over saved ones. @throws UsageError */
+async function resolveTests(
+  command: TypedCommand,
+  { matches, previous, title }: MatchedItems,
+  table: KnownTable,
+  saved: SavedTable,
+) {
+  const { flags: typed, suite: typedSuite } = command;
+  const hasTypedTests = typedSuite || typed['no-suites'];
+  const suiteFolder = hasTypedTests ? undefined : recallSuiteFolder(matches, table, saved);
+  const previousFlags = previous?.flags ?? Object.values(saved.ledger?.flags ?? {}).at(-1);
+  const defaults = { suiteFolder, salt: previousFlags?.['salt'] };
+
+  const targets = matches.map(({ target }) => target);
+  const assignments = await Promise.all(
+    targets.map((target) => resolveAssignment(target, typed, typedSuite, defaults)),
+  );
+  const { suite, settings: resolved } = assignments[0] ?? {};
+  await assertPieces(targets, suite);
+
+  const flags = { ...resolved, ...(title !== undefined && { column: title }) };
+  const settings = keepLegacySeeds(readSettings(flags), previous);
+  if (suite && settings.only !== undefined) assertScenarioIsGraded(suite.lab, settings.only);
+
+  const savedSuite =
+    command.savedSuite ??
+    (suite && (await describeSuite(suite, relativeToTable(saved.files, suiteFolder ?? ''))));
+  return { suite, flags, settings, savedSuite };
+}
+
+/** Says how this run's suite and flags relate to those of earlier runs. */
+function compareWithEarlierRuns(
+  typed: Flags<'class'>,
+  { matches, previous }: MatchedItems,
+  savedSuite: SavedSuite | undefined,
+  savedFlags: Cells,
+  table: KnownTable,
+): string[] {
+  return [
+    ...(previous
+      ? describeSuiteChanges(typed, savedSuite, previous, table)
+      : [describeFirstRun(savedSuite, savedFlags, table)]),
+    ...describeFlagChanges(typed, savedFlags, previous),
+    ...new Set(matches.flatMap((match) => describeSiblings(match, savedSuite, table))),
+  ];
+}
+
+/** Lists the indexes of the roster columns that earlier runs or this run fill with grades. */
+const listGradeColumns = (table: KnownTable, column: number | undefined): number[] =>
+  table.items.flatMap((item) => locateItem(item, table) ?? []).concat(column ?? []);
+
 /** Resolves the assignment of each column that the command asks for. @throws UsageError */
 export async function recallAssignments(
   words: readonly string[],
@@ -244,47 +348,24 @@ export async function recallAssignments(
   policy: LatePolicy,
   saved: SavedTable,
 ) {
-  const { files, ledger } = saved;
   const table = addLongerTitles(describeKnownTable(saved), typed.column);
-  const describe = (suite: CustomSuite | undefined, folder = '') =>
-    suite && describeSuite(suite, relativeToTable(files, folder));
-  const typedSuite = await loadTypedSuite(typed);
-  const typedInfo = await describe(typedSuite, resolveTypedPath(typed.suites ?? ''));
-  const given = { suite: typedSuite, saved: typedInfo };
-  const { title, column, skipped, matches } = matchItems(words, typed, given, table);
-  const previous = matches.find((match) => match.previous)?.previous;
-  const defaults = {
-    suiteFolder:
-      typedSuite || typed['no-suites'] ? undefined : recallSuiteFolder(matches, table, saved),
-    salt: (previous?.flags ?? Object.values(ledger?.flags ?? {}).at(-1))?.['salt'],
-  };
-  const assignments = await Promise.all(
-    matches.map(({ target }) => resolveAssignment(target, typed, typedSuite, defaults)),
-  );
-  const { suite, settings: resolved } = assignments[0] ?? {};
-  const asked = matches.map(({ target }) => target);
-  await assertPieces(asked, suite);
-  const flags = { ...resolved, ...(title !== undefined && { column: title }) };
-  const settings = keepLegacySeeds(readSettings(flags), previous);
-  if (suite && settings.only !== undefined) assertScenarioIsGraded(suite.lab, settings.only);
-  const savedSuite = typedInfo ?? (await describe(suite, defaults.suiteFolder));
+  const command = await readCommand(words, typed, saved.files);
+  const matched = matchItems(command, table);
+  const { title, column, skipped, matches } = matched;
+
+  const { suite, flags, settings, savedSuite } = await resolveTests(command, matched, table, saved);
   const savedFlags = describeFlags(flags, policy);
   const { course, tests } = readVersions(suite && (await readVersionedInputs(suite)));
   const version = hashVersion(tests, savedFlags);
+
   const targets = matches.map((match) => nameColumn(match, suite, table));
   const remarks = [
     ...skipped,
     ...describeSeeds(settings, saved),
-    ...(previous
-      ? describeSuiteChanges(typed, savedSuite, previous, table)
-      : [describeFirstRun(savedSuite, savedFlags, table)]),
-    ...describeFlagChanges(typed, savedFlags, previous),
-    ...new Set(matches.flatMap((match) => describeSiblings(match, savedSuite, table))),
+    ...compareWithEarlierRuns(typed, matched, savedSuite, savedFlags, table),
   ];
   const notices = { remarks, ...listReviewItems(matches, typed, table) };
-  const gradeColumns = table.items
-    .flatMap((item) => locateItem(item, table) ?? [])
-    .concat(column ?? []);
+  const gradeColumns = listGradeColumns(table, column);
   const found = { gradeColumns, items: table.items, targets, title, column, notices };
   return { ...found, suite, settings, course, tests, version, savedSuite, savedFlags };
 }
