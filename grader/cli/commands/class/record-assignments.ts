@@ -1,7 +1,10 @@
 import type { Cells } from '../../../class/tables/cells.ts';
+import type { TableColumn } from '../../../class/term/find-overrides.ts';
 import { hashVersion, nameTarget, type GradeItem } from '../../../class/term/grade-items.ts';
 import type { GradingSession } from '../../../class/term/open-session.ts';
 import type { RecalledAssignments } from './recall-assignments.ts';
+
+type Target = RecalledAssignments['targets'][number];
 
 /**
  * Whether an item was graded with different tests than this run uses. Compares only what old
@@ -10,39 +13,52 @@ import type { RecalledAssignments } from './recall-assignments.ts';
 const hasOtherTests = ({ suite, flags }: GradeItem, hasSuite: boolean, now: Cells): boolean =>
   Boolean(suite) !== hasSuite || hashVersion('', flags ?? now) !== hashVersion('', now);
 
+/** Returns the flags of an item's late policy, if it has both a deadline and a penalty. */
+function pickLatePolicy(item: GradeItem | undefined): Cells {
+  const { due, late } = item?.flags ?? {};
+  return due && late ? { due, late } : {};
+}
+
+/** Computes the ledger's new entry and flags for one target. */
+function describeAssignment(
+  { name, item, aliases, ...asked }: Target,
+  { lab, key, formerKey = '' }: TableColumn,
+  { ledger, selectedKeys }: GradingSession,
+  { settings, tests, savedSuite, savedFlags }: RecalledAssignments,
+) {
+  const old = ledger.assignments?.find((assignment) => assignment.name === name);
+  const flags = (selectedKeys && item?.flags) ?? savedFlags;
+  const suite = selectedKeys && old ? old.suite : savedSuite;
+
+  const version = hashVersion(tests, flags);
+  const isChanged = item && hasOtherTests(item, suite !== undefined, flags);
+  const assumedVersion = old?.assumedVersion ?? (isChanged ? '' : version);
+  const legacySalt = settings.seedKey ?? (old ? old.legacySalt : item?.flags?.['salt']);
+
+  const target = nameTarget(asked, settings.only);
+  // A run that fills no gradebook column doesn't make the item forget its own.
+  const title = savedFlags['column'] ?? item?.column;
+  const columnKey = title === savedFlags['column'] ? key : formerKey;
+  return {
+    old,
+    entry: { name, lab, target, columnKey, suite, version, assumedVersion, legacySalt, aliases },
+    // Keep the previous late policy if this run omits it, so that later runs can still warn.
+    flags: { ...pickLatePolicy(item), ...flags, ...(title && { column: title }) },
+  };
+}
+
 /**
  * Saves this run's assignments in the ledger. A `--student` run keeps the previously saved suite
  * and flags, so that it doesn't affect later runs.
  */
-export function recordAssignments(
-  { ledger, columns, selectedKeys }: GradingSession,
-  { targets, settings, tests, savedSuite, savedFlags }: RecalledAssignments,
-): void {
-  for (const { name, item, aliases, ...asked } of targets) {
-    const column = columns.find((one) => one.name === name);
+export function recordAssignments(session: GradingSession, recalled: RecalledAssignments): void {
+  const { ledger, columns } = session;
+  for (const target of recalled.targets) {
+    const column = columns.find(({ name }) => name === target.name);
     if (!column) continue;
-    const old = ledger.assignments?.find((one) => one.name === name);
-    const flags = (selectedKeys && item?.flags) ?? savedFlags;
-    const suite = selectedKeys && old ? old.suite : savedSuite;
-    const version = hashVersion(tests, flags);
-    const isChanged = item && hasOtherTests(item, suite !== undefined, flags);
-    const assumedVersion = old?.assumedVersion ?? (isChanged ? '' : version);
-    const legacySalt = settings.seedKey ?? (old ? old.legacySalt : item?.flags?.['salt']);
-    const target = nameTarget(asked, settings.only);
-    const { lab, key, formerKey = '' } = column;
-    // A run that fills no gradebook column doesn't make the item forget its own.
-    const title = savedFlags['column'] ?? item?.column;
-    const columnKey = title === savedFlags['column'] ? key : formerKey;
-    ledger.assignments = [
-      ...(ledger.assignments ?? []).filter((one) => one !== old),
-      { name, lab, target, columnKey, suite, version, assumedVersion, legacySalt, aliases },
-    ];
-    // Keep the previous late policy if this run omits it, so that later runs can still warn.
-    const { due, late } = item?.flags ?? {};
-    (ledger.flags ??= {})[name] = {
-      ...(due && late && { due, late }),
-      ...flags,
-      ...(title && { column: title }),
-    };
+    const { old, entry, flags } = describeAssignment(target, column, session, recalled);
+    const others = (ledger.assignments ?? []).filter((assignment) => assignment !== old);
+    ledger.assignments = [...others, entry];
+    (ledger.flags ??= {})[target.name] = flags;
   }
 }
