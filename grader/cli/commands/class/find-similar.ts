@@ -1,6 +1,7 @@
 import { readSingleName } from '../../args/args.ts';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
+import type { GradeTarget } from '../../../kit/manifest.ts';
 import { comparePair, type Behaviors, type SimilarPair } from '../../../class/similar/behavior.ts';
 import { listClass } from '../../../class/people/class-list.ts';
 import { Decisions } from '../../../class/people/decisions.ts';
@@ -66,7 +67,8 @@ export function describeGroup(group: readonly SimilarPair[]): string[] {
   if (pair && group.length === 1)
     return [`${who}: the same messages in ${pair.same.length} of ${pair.compared} scenarios`];
   const shares = group.map((one) => Math.floor(100 * shareOf(one)));
-  const [least, most] = [Math.min(...shares), Math.max(...shares)];
+  const least = Math.min(...shares);
+  const most = Math.max(...shares);
   const range = least === most ? `${most}%` : `${least} to ${most}%`;
   const pairs = group.toSorted((a, b) => shareOf(b) - shareOf(a));
   return [
@@ -75,6 +77,32 @@ export function describeGroup(group: readonly SimilarPair[]): string[] {
   ];
 }
 
+/** Reads the lab or part to compare. @throws UsageError */
+function readTarget(words: readonly string[], flags: Flags<'class'>): GradeTarget {
+  const name = readSingleName('class', words, []);
+  const [target] = readTargets(name === undefined ? [] : [name], flags);
+  if (!target || (words.length === 0 && flags.only === undefined))
+    throw new UsageError('Specify a lab: npm run class similar SUBMISSIONS/ lab1');
+  if (target.pieces) throw new UsageError('Specify a lab or a single part, such as lab3a.');
+  return target;
+}
+
+/** Lists the submissions that contain the target's lab, sorted by student. @throws UsageError */
+async function readSubmissions(download: string, target: GradeTarget) {
+  const { lab } = target;
+  const { found } = await readClass(download, [target]);
+  const owners = findOwners(undefined, found.attempts, new Decisions(''));
+  return listClass(found, [lab], owners)
+    .submissions.filter(({ labs }) => labs[lab.id])
+    .toSorted((a, b) => (a.student < b.student ? -1 : 1));
+}
+
+const describeResult = (pairCount: number, submissionCount: number): string =>
+  pairCount > 0
+    ? 'Read the code before drawing conclusions: correct programs can behave alike.'
+    : `No two of the ${submissionCount} submissions behave alike in at least half of the ` +
+      'scenarios.';
+
 /** `npm run class similar SUBMISSIONS/ lab1`: finds submissions that behave alike. */
 export async function similarCommand(
   words: readonly string[],
@@ -82,45 +110,28 @@ export async function similarCommand(
 ): Promise<number> {
   const [folder, ...rest] = words;
   const download = findDownload(folder);
-  const [target] = readTargets(
-    [readSingleName('class', rest, [])].flatMap((one) => one ?? []),
-    flags,
-  );
-  if (!target || (rest.length === 0 && flags.only === undefined))
-    throw new UsageError('Specify a lab: npm run class similar SUBMISSIONS/ lab1');
-  const { lab } = target;
-  if (target.pieces) throw new UsageError('Specify a lab or a single part, such as lab3a.');
-  const { found } = await readClass(download, [target]);
-  const { submissions } = listClass(
-    found,
-    [lab],
-    findOwners(undefined, found.attempts, new Decisions('')),
-  );
+  const target = readTarget(rest, flags);
+  const submissions = await readSubmissions(download, target);
+
   const style = detectStyle();
   const print = createPrinter(style);
   const showProgress = createProgressBar(style);
   const observer = await createObserver(target, { ...readSettings(flags), jobs: flags.jobs });
   try {
-    const all: Observed[] = [];
-    const chosen = submissions
-      .filter(({ labs }) => labs[lab.id])
-      .toSorted((a, b) => (a.student < b.student ? -1 : 1));
-    for (const [i, submission] of chosen.entries()) {
-      all.push([submission.student, await observer.observeSubmission(submission)]);
-      showProgress(i + 1, chosen.length, submission.student);
+    const observed: Observed[] = [];
+    for (const [i, submission] of submissions.entries()) {
+      observed.push([submission.student, await observer.observeSubmission(submission)]);
+      showProgress(i + 1, submissions.length, submission.student);
     }
+
     const solution = await observer.observeSolution();
     if (solution.size === 0) print('Skipped the solution, which is missing or unreadable.');
-    const unread = all.filter(([, behaviors]) => behaviors.size === 0).map(([name]) => name);
+    const unread = observed.filter(([, behaviors]) => behaviors.size === 0).map(([name]) => name);
     if (unread.length > 0) print(`Skipped these unreadable submissions: ${unread.join(', ')}`);
-    const pairs = findSimilarPairs(all, solution, await observer.observeAnswers());
+
+    const pairs = findSimilarPairs(observed, solution, await observer.observeAnswers());
     print(...groupPairs(pairs).flatMap(describeGroup));
-    print(
-      pairs.length > 0
-        ? 'Read the code before drawing conclusions: correct programs can behave alike.'
-        : `No two of the ${chosen.length} submissions behave alike in at least half of the ` +
-            'scenarios.',
-    );
+    print(describeResult(pairs.length, submissions.length));
     return 0;
   } finally {
     observer.end();
