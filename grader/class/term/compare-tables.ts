@@ -84,49 +84,62 @@ export function listGradedStudents(files: ClassFiles, journal: Journal): GradedS
   return ledger ? listFromLedger(ledger, journal) : listFromJournal(files, journal);
 }
 
+const listPeople = (students: readonly GradedStudent[]): Person[] =>
+  students.flatMap(({ person }) => person ?? []);
+
+const listLookupKeys = ({ label, id, senderKeys }: GradedStudent): string[] => [
+  ...new Set([label ?? id, id, ...senderKeys]),
+];
+
+/**
+ * Whether two students who share a lookup key are the same. A match on the submission name alone is
+ * accepted only if one of them was never matched to a roster.
+ */
+function isSameStudent(current: GradedStudent, old: GradedStudent): boolean {
+  if (!current.label || !old.label) return true;
+  if (current.person && old.person) return false;
+  return current.label === old.label || current.id === old.id;
+}
+
+/** Returns a function that finds a student in the older table when `pairPeople` couldn't. */
+function createFallbackFinder(older: readonly GradedStudent[]) {
+  const oldByKey = new Map<string, GradedStudent[]>();
+  for (const old of older) for (const key of listLookupKeys(old)) addTo(oldByKey, key, old);
+  return (current: GradedStudent): GradedStudent | undefined =>
+    listLookupKeys(current)
+      .flatMap((key) => oldByKey.get(key) ?? [])
+      .find((old) => isSameStudent(current, old));
+}
+
+/** Returns a function that names students by ID, with a suffix such as "(2)" for a repeated one. */
+function createNamer(): (student: GradedStudent) => string {
+  const idCounts = new Map<string, number>();
+  return ({ id }) => {
+    const count = (idCounts.get(id) ?? 0) + 1;
+    idCounts.set(id, count);
+    return count === 1 ? id : `${id} (${count})`;
+  };
+}
+
+const listGrades = (student: string, graded: GradedStudent | undefined): ComparedGrade[] =>
+  (graded?.grades ?? []).map((grade) => ({ ...grade, student }));
+
 /** Returns the grades from both tables, with each student under the same name in both lists. */
 export function alignStudents(
   older: readonly GradedStudent[],
   newer: readonly GradedStudent[],
 ): [ComparedGrade[], ComparedGrade[]] {
-  const [oldPeople = [], newPeople = []] = [older, newer].map((table) =>
-    table.flatMap(({ person }) => person ?? []),
-  );
-  const oldIndexByNew = pairPeople(oldPeople, newPeople);
-  const oldByKey = new Map<string, GradedStudent[]>();
-  const listKeys = ({ label, id, senderKeys }: GradedStudent): string[] => [
-    ...new Set([label ?? id, id, ...senderKeys]),
-  ];
-  for (const old of older) for (const key of listKeys(old)) addTo(oldByKey, key, old);
-  /**
-   * Finds a student in the older table when `pairPeople` couldn't. A match on the submission name
-   * alone is accepted only if one of the two students was never matched to a roster.
-   */
-  const findOlder = (current: GradedStudent): GradedStudent | undefined =>
-    listKeys(current)
-      .flatMap((key) => oldByKey.get(key) ?? [])
-      .find(
-        (old) =>
-          !current.label ||
-          !old.label ||
-          (!(current.person && old.person) &&
-            (current.label === old.label || current.id === old.id)),
-      );
-  const idCounts = new Map<string, number>();
-  /** Returns the ID, with a suffix such as "(2)" if an earlier student had the same one. */
-  const nameOf = ({ id }: GradedStudent): string => {
-    idCounts.set(id, (idCounts.get(id) ?? 0) + 1);
-    return idCounts.get(id) === 1 ? id : `${id} (${idCounts.get(id)})`;
-  };
+  const oldIndexByNew = pairPeople(listPeople(older), listPeople(newer));
+  const findOlder = createFallbackFinder(older);
+  const nameOf = createNamer();
   const paired = newer.map((current, i) => ({
     current,
     student: nameOf(current),
     old: older[oldIndexByNew.get(i) ?? -1] ?? findOlder(current),
   }));
+
   const seen = new Set(paired.map(({ old }) => old));
   const gone = older.filter((old) => !seen.has(old)).map((old) => ({ student: nameOf(old), old }));
-  const listGrades = (student: string, graded: GradedStudent | undefined): ComparedGrade[] =>
-    (graded?.grades ?? []).map((grade) => ({ ...grade, student }));
   return [
     [...paired, ...gone].flatMap(({ student, old }) => listGrades(student, old)),
     paired.flatMap(({ student, current }) => listGrades(student, current)),
