@@ -55,7 +55,8 @@ export function createDroppedFinder(records: Records): MatchHistory['findDropped
     ([studentKey, record]) => typeof studentKey === 'string' && wasOnRoster(record),
   );
   return (name) => {
-    const [id, words] = [normalizeId(name), splitName(name).toSorted().join(' ')];
+    const id = normalizeId(name);
+    const words = splitName(name).toSorted().join(' ');
     const matches = dropped.filter(
       ([, { person }]) =>
         Object.values(person.ids).includes(id) || (words !== '' && person.name === words),
@@ -126,6 +127,25 @@ export function saveRosterTimes(attempts: readonly Attempt[], times: RosterTimes
     }
 }
 
+/**
+ * Removes the grades for attempts that their student no longer owns.
+ * @param isResolved whether each entry's owner is known, by entry number
+ */
+function dropReassignedGrades(
+  records: Records,
+  owners: readonly Owner[],
+  isResolved: ReadonlyMap<number, boolean>,
+): void {
+  const attemptsByStudent = new Map(owners.map((owner) => [owner.studentKey, owner.attempts]));
+  for (const [studentKey, record] of records) {
+    const entries = attemptsByStudent.get(studentKey)?.flatMap(listEntries);
+    const ownEntries = new Set(entries?.map(({ number }) => number));
+    // Keep a grade if the student owns the graded attempt, or if its owner is still unknown.
+    const isKept = (entry: number) => ownEntries.has(entry) || isResolved.get(entry) === false;
+    record.grades = record.grades.filter(({ source }) => !source || isKept(source.entryNumber));
+  }
+}
+
 /** Saves who owns each attempt, and removes grades whose attempt was reassigned or excluded. */
 export function saveOwners(
   ledger: Ledger,
@@ -144,12 +164,5 @@ export function saveOwners(
       entry.isOffRoster = problems.get(attempt) === 'unknown';
       isResolved.set(entry.number, problems.get(attempt) !== 'ambiguous');
     }
-  const attemptsByStudent = new Map(owners.map((owner) => [owner.studentKey, owner.attempts]));
-  for (const [studentKey, record] of records) {
-    const entries = attemptsByStudent.get(studentKey)?.flatMap(listEntries);
-    const ownEntries = new Set(entries?.map(({ number }) => number));
-    // Keep a grade if the student owns the graded attempt, or if its owner is still unknown.
-    const isKept = (entry: number) => ownEntries.has(entry) || isResolved.get(entry) === false;
-    record.grades = record.grades.filter(({ source }) => !source || isKept(source.entryNumber));
-  }
+  dropReassignedGrades(records, owners, isResolved);
 }
