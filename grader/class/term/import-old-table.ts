@@ -89,19 +89,24 @@ function importLine(record: StudentRecord, entry: LedgerEntry, line: JournalLine
   entry.resultKeys[column] = resultKey;
 }
 
-/** Converts cells that match the journal from manual grades to computed grades. */
-export function importOldTable(ledger: Ledger, table: OldTable): void {
+/** Creates an entry for each submission and lab in the journal, and groups the lines by entry. */
+function groupLinesByEntry(ledger: Ledger, table: OldTable): Map<LedgerEntry, JournalLine[]> {
   const entries = new Map<string, LedgerEntry>();
   const linesByEntry = new Map<LedgerEntry, JournalLine[]>();
   for (const line of table.journal.history) {
     const lab = table.findColumn(line.column)?.lab;
     if (lab === undefined) continue;
-    const entry = entries.get(`${lab} ${line.student}`) ?? createEntry(ledger, line.student, lab);
-    entries.set(`${lab} ${line.student}`, entry);
+    const key = `${lab} ${line.student}`;
+    const entry = entries.get(key) ?? createEntry(ledger, line.student, lab);
+    entries.set(key, entry);
     addTo(linesByEntry, entry, line);
   }
-  const attempts = [...entries.values()].map(({ attempt }) => attempt);
-  const senderKeys = new Map(attempts.map(({ name, sender }) => [name, sender.key]));
+  return linesByEntry;
+}
+
+/** Drops the cells that aren't grades, and replaces IDs that are submission names. */
+function cleanRecords(ledger: Ledger, entries: readonly LedgerEntry[]): void {
+  const senderKeys = new Map(entries.map(({ attempt }) => [attempt.name, attempt.sender.key]));
   for (const record of ledger.students) {
     // Drop all remarks, since we can't tell the instructor's remarks from generated ones. They
     // remain available in the backup of the old table.
@@ -109,7 +114,15 @@ export function importOldTable(ledger: Ledger, table: OldTable): void {
       if (key === ledger.remarksColumnKey || isPlaceholder(text)) delete record.manualEdits[key];
     record.id = senderKeys.get(record.id) ?? record.id;
   }
-  if (entries.size === 0) return;
+}
+
+/** Converts cells that match the journal from manual grades to computed grades. */
+export function importOldTable(ledger: Ledger, table: OldTable): void {
+  const linesByEntry = groupLinesByEntry(ledger, table);
+  const entries = [...linesByEntry.keys()];
+  cleanRecords(ledger, entries);
+  if (entries.length === 0) return;
+
   for (const { record, entry, line } of matchLinesToStudents(linesByEntry, table, true))
     importLine(record, entry, line, table);
   // Try again without the manual matches, which may be newer than the table.
@@ -117,6 +130,7 @@ export function importOldTable(ledger: Ledger, table: OldTable): void {
   for (const { record, entry, line } of rosterMatches)
     if (entry.resultKeys[line.column] === undefined && cellShowsScore(record, line, table))
       importLine(record, entry, line, table);
-  for (const entry of entries.values())
+
+  for (const entry of entries)
     if (Object.keys(entry.resultKeys).length > 0) ledger.entries.push(entry);
 }
