@@ -3,7 +3,13 @@
  * restored one until a run has finished, so that an interruption can't hide them.
  */
 import { isPlaceholder } from '../tables/statuses.ts';
-import { digestOf, type Ledger, type LedgerEntry, type RemovedGrade } from './ledger.ts';
+import {
+  digestOf,
+  type Ledger,
+  type LedgerEntry,
+  type RemovedGrade,
+  type StudentRecord,
+} from './ledger.ts';
 
 /** Identifies an attempt in any ledger. After a restore, an entry's number may be reused. */
 const identifyAttempt = ({ lab, attempt, digest }: LedgerEntry): string =>
@@ -68,6 +74,26 @@ export type MissingGrades = {
 };
 
 /**
+ * Whether a removed score is still missing.
+ * @param entry the ledger's entry for the attempt that had the score, if it has one
+ */
+function isScoreMissing(
+  run: NonNullable<RemovedGrade['run']>,
+  columnKey: string,
+  grades: StudentRecord['grades'],
+  entry: LedgerEntry | undefined,
+): boolean {
+  const scored = grades.filter(({ score }) => score !== undefined);
+  if (run.isMistake) {
+    if (columnKey && scored.some((grade) => grade.columnKey === columnKey)) return false;
+  } else {
+    const isGone = run.attempt !== undefined && !entry?.gradeItems?.includes(run.gradeItem);
+    if (isGone) return true;
+  }
+  return !scored.some(({ gradeItem, lab }) => gradeItem === run.gradeItem && lab === run.lab);
+}
+
+/**
  * Returns the removed grades that this run hasn't made up for, and forgets them all. A grade is
  * lost if the student now has none, or if its attempt is gone. The mistaken run's attempts are
  * meant to be gone, so any score in their cells will do.
@@ -81,22 +107,18 @@ export function takeLostGrades(
   const { removedGrades = [], students, entries, runCount } = ledger;
   ledger.removedGrades = undefined;
   if (removedGrades.length === 0) return { lost: [], moved: [] };
+
   const records = new Map(students.map((record) => [record.id, record]));
   const attempts = new Map(entries.map((entry) => [identifyAttempt(entry), entry]));
   const isRegraded = (attempt = ''): boolean => attempts.get(attempt)?.lastRun === runCount;
   const missing = removedGrades.filter(({ id, columnKey, run }) => {
     const { grades = [], savedRow = {} } = records.get(id) ?? {};
     if (!run) return isPlaceholder(savedRow[columnKey] ?? '');
-    const entry = attempts.get(run.attempt ?? '');
     // If this run had the attempt, it has already explained any missing grade.
     if (isRegraded(run.attempt) && gradedItems.includes(run.gradeItem)) return false;
-    const scored = grades.filter(({ score }) => score !== undefined);
-    if (run.isMistake && columnKey && scored.some((grade) => grade.columnKey === columnKey))
-      return false;
-    const isGone = run.attempt !== undefined && !entry?.gradeItems?.includes(run.gradeItem);
-    if (isGone && !run.isMistake) return true;
-    return !scored.some(({ gradeItem, lab }) => gradeItem === run.gradeItem && lab === run.lab);
+    return isScoreMissing(run, columnKey, grades, attempts.get(run.attempt ?? ''));
   });
+
   const isMoved = ({ run }: RemovedGrade): boolean =>
     isResaved && run?.isMistake === true && isRegraded(run.attempt);
   return { lost: missing.filter((grade) => !isMoved(grade)), moved: missing.filter(isMoved) };
