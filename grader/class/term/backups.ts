@@ -142,27 +142,41 @@ function isFree(slot: BackupFiles, newer: BackupFiles | undefined, state: TableS
 }
 
 /**
+ * Moves the backups that have no ledger out of their slots, and returns their new names. These are
+ * from before 1.7.0, when backups were numbered from the oldest. They're never deleted.
+ */
+function setAsideOldBackups(table: string, slots: readonly BackupFiles[]): string[] {
+  const old = slots.filter((slot) => fs.existsSync(slot.table) && !fs.existsSync(slot.ledger));
+  return old.map((slot) => {
+    const { next } = listSetAside(table);
+    explainFailedWrite(slot.table, () => renameWithRetry(slot.table, next.table));
+    return path.basename(next.table);
+  });
+}
+
+/** Moves each backup to the next slot, overwriting the last, and saves `state` in the first. */
+function shiftBackups(slots: readonly BackupFiles[], state: TableState): void {
+  for (const [i, slot] of [...slots.entries()].toReversed()) {
+    const newer = slots[i - 1];
+    if (newer) writePair(slot, fs.readFileSync(newer.table), fs.readFileSync(newer.ledger));
+    else writeState(slot, state);
+  }
+}
+
+/**
  * Saves `state` as the newest backup, renumbers the others, and keeps at most `count` of them.
  * @returns a message if backups from an earlier release had to be renamed
  * @throws UsageError
  */
 export function addBackup(table: string, state: TableState, count: number): string[] {
   const slots = listSlots(table, count);
-  // Before 1.7.0, backups had no ledger, and were numbered from the oldest. They're never deleted.
-  const renamed = slots
-    .filter((slot) => fs.existsSync(slot.table) && !fs.existsSync(slot.ledger))
-    .map((slot) => {
-      const { next } = listSetAside(table);
-      explainFailedWrite(slot.table, () => renameWithRetry(slot.table, next.table));
-      return path.basename(next.table);
-    });
+  const renamed = setAsideOldBackups(table, slots);
   const free = slots.findIndex((slot, i) => i === count - 1 || isFree(slot, slots[i - 1], state));
-  for (const [i, slot] of [...slots.slice(0, free + 1).entries()].toReversed()) {
-    const newer = slots[i - 1];
-    if (newer) writePair(slot, fs.readFileSync(newer.table), fs.readFileSync(newer.ledger));
-    else writeState(slot, state);
+  shiftBackups(slots.slice(0, free + 1), state);
+  for (const slot of slots.slice(count).toReversed()) {
+    removeFile(slot.table);
+    removeFile(slot.ledger);
   }
-  for (const slot of slots.slice(count).toReversed()) [slot.table, slot.ledger].forEach(removeFile);
   return renamed.length === 0
     ? []
     : [`The backups that have no ledger were renamed to ${renamed.join(', ')}.`];
