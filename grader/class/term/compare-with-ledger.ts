@@ -1,6 +1,6 @@
 /** Measures how far a table is from the one that a ledger describes. */
 import { UsageError } from '../../engine/base/usage-error.ts';
-import { isSameCell, readNumber } from '../tables/cells.ts';
+import { isSameCell, readNumber, type Cells } from '../tables/cells.ts';
 import { digestOf, type Ledger, type StudentRecord } from './ledger.ts';
 import { readEdits } from './read-edits.ts';
 
@@ -19,6 +19,20 @@ const wasUnblocked = ({ savedRow, grades }: StudentRecord, key: string, old = ''
     ({ columnKey, score }) => columnKey === key && score !== undefined && score !== readNumber(old),
   );
 
+/** Counts a student's changed cells. A row that was added or removed counts as one change. */
+function countRowChanges(
+  record: StudentRecord,
+  oldRow: Cells | undefined,
+  keys: readonly string[],
+): number {
+  const { savedRow } = record;
+  // `readEdits` replaces the saved row of every student who is still in the table.
+  if (!oldRow || oldRow === savedRow) return Math.min(1, Object.keys(savedRow).length);
+  return keys.filter(
+    (key) => !isSameCell(oldRow[key], savedRow[key]) && !wasUnblocked(record, key, oldRow[key]),
+  ).length;
+}
+
 export function compareWithLedger(
   ledger: Ledger,
   bytes: Buffer,
@@ -33,19 +47,12 @@ export function compareWithLedger(
     if (error instanceof UsageError) return { ledger, edited, distance: Infinity };
     throw error;
   }
+
   const shared = edited.columnKeys.filter((key) => ledger.columnKeys.includes(key));
   const identifying = new Set([...ledger.layout.ids, ...ledger.layout.name]);
   const keys = shared.filter((key) => !identifying.has(key));
   let distance = ledger.columnKeys.length + edited.columnKeys.length - 2 * shared.length;
-  for (const [i, record] of edited.students.entries()) {
-    const { savedRow } = record;
-    const old = oldRows[i];
-    // `readEdits` replaces the saved row of every student who is still in the table.
-    if (!old || old === savedRow) distance += Math.min(1, Object.keys(savedRow).length);
-    else
-      distance += keys.filter(
-        (key) => !isSameCell(old[key], savedRow[key]) && !wasUnblocked(record, key, old[key]),
-      ).length;
-  }
+  for (const [i, record] of edited.students.entries())
+    distance += countRowChanges(record, oldRows[i], keys);
   return { ledger, edited, distance };
 }
