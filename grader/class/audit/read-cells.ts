@@ -47,39 +47,80 @@ function parseRows(
   return roster.places.map((i) => lines[i]?.cells ?? []);
 }
 
-/** Lists the cells that have or had any content, apart from names, IDs and remarks. */
-export function readAuditedTable(session: GradingSession, table: WrittenTable): AuditedTable {
-  const { list, layout, before, pairs, records, column } = session;
-  const [{ keys }, rows] = [table, parseRows(session, table.bytes)];
-  const oldKeys = new Map([...pairs].map(([old, key]) => [key, old]));
-  const rosterRows = new Map(
+/** Maps each student's record to their row in this run's export, if it has one. */
+const indexRosterRows = ({ records, list }: GradingSession) =>
+  new Map(
     [...records].map(([row, record]) => [
       record,
-      list.roster?.rows[typeof row === 'number' ? row : -1],
+      typeof row === 'number' ? list.roster?.rows[row] : undefined,
     ]),
   );
-  const skipped = new Set([...layout.ids, ...layout.name, column === undefined && keys.at(-1)]);
+
+type AuditedColumn = {
+  readonly index: number;
+  readonly key: string;
+  readonly oldKey: string;
+  readonly isInRoster: boolean;
+  readonly wasInTable: boolean;
+};
+
+/** Lists the table's columns, apart from names, IDs and remarks. */
+function listAuditedColumns(
+  { layout, before, pairs, column }: GradingSession,
+  keys: readonly string[],
+): AuditedColumn[] {
+  const oldKeys = new Map([...pairs].map(([old, key]) => [key, old]));
   const lastKeys = new Set(before.columnKeys);
+  const remarksKey = column === undefined ? keys.at(-1) : undefined;
+  const skipped = new Set([...layout.ids, ...layout.name, remarksKey]);
+  return keys.flatMap((key, index) => {
+    if (skipped.has(key)) return [];
+    const oldKey = oldKeys.get(key) ?? key;
+    const isInRoster = index < layout.roster.length;
+    return { index, key, oldKey, isInRoster, wasInTable: lastKeys.has(oldKey) };
+  });
+}
+
+/** Collects what the export, the previous table and the ledger say about one cell. */
+function describeCell(
+  { before, isNewWorksheet }: GradingSession,
+  record: StudentRecord,
+  rosterRow: readonly string[] | undefined,
+  { index, key, oldKey, isInRoster, wasInTable }: AuditedColumn,
+  text: string,
+): AuditedCell {
+  const exported = rosterRow && index < rosterRow.length ? readCell(rosterRow[index]) : undefined;
+  const { score, gradeItem } =
+    record.grades.findLast((grade) => grade.columnKey === key && grade.score !== undefined) ?? {};
+
+  const old = before.rows.get(record);
+  const oldScore = old?.grades.find((grade) => grade.gradeItem === gradeItem)?.score;
+  let previous: string | undefined;
+  if (isNewWorksheet && isInRoster)
+    previous = readNumber(text) === score ? oldScore?.toString() : undefined;
+  else if (old?.cells && wasInTable) previous = old.cells[oldKey] ?? '';
+  return { record, key, text, exported, previous, score, oldScore, old, oldKey };
+}
+
+/** Whether a cell has no content, and had none before this run. */
+const isEmpty = ({ text, exported, previous, score, old, oldKey }: AuditedCell): boolean =>
+  !text && !exported && !previous && score === undefined && !old?.manualEdits[oldKey];
+
+/** Lists the cells that have or had any content, apart from names, IDs and remarks. */
+export function readAuditedTable(session: GradingSession, table: WrittenTable): AuditedTable {
+  const rows = parseRows(session, table.bytes);
+  const rosterRows = indexRosterRows(session);
+  const columns = listAuditedColumns(session, table.keys);
   const cells = table.records.flatMap((record, row) => {
-    const [rosterRow, old] = [rosterRows.get(record), before.rows.get(record)];
+    const rosterRow = rosterRows.get(record);
     if (rosterRow && isPointsPossible(rosterRow)) return [];
-    return keys.flatMap((key, i) => {
+    return columns.flatMap((column) => {
+      const text = readCell(rows[row]?.[column.index]);
       // A row without a roster row may show the submitter's name in any column.
-      const text = readCell(rows[row]?.[i]);
-      if (skipped.has(key) || (!rosterRow && i < layout.roster.length && text === record.id))
-        return [];
-      const oldKey = oldKeys.get(key) ?? key;
-      const exported = rosterRow && i < rosterRow.length ? readCell(rosterRow[i]) : undefined;
-      const { score, gradeItem } =
-        record.grades.findLast((one) => one.columnKey === key && one.score !== undefined) ?? {};
-      const oldScore = old?.grades.find((grade) => grade.gradeItem === gradeItem)?.score;
-      let previous = old?.cells && lastKeys.has(oldKey) ? (old.cells[oldKey] ?? '') : undefined;
-      if (session.isNewWorksheet && i < layout.roster.length)
-        previous = readNumber(text) === score ? oldScore?.toString() : undefined;
-      const isEmpty =
-        !text && !exported && !previous && score === undefined && !old?.manualEdits[oldKey];
-      return isEmpty ? [] : { record, key, text, exported, previous, score, oldScore, old, oldKey };
+      if (!rosterRow && column.isInRoster && text === record.id) return [];
+      const cell = describeCell(session, record, rosterRow, column, text);
+      return isEmpty(cell) ? [] : cell;
     });
   });
-  return { keys, cells };
+  return { keys: table.keys, cells };
 }
