@@ -139,6 +139,34 @@ function couldChangeGrade(
   return getPoints(time) !== getPoints(entered);
 }
 
+/** Explains why a row's "handed in" time wasn't used, if that could matter. */
+function explainUnusedTime(
+  row: Override,
+  student: Student | undefined,
+  grades: readonly StudentGrade[],
+  session: GradingSession,
+  label: string,
+): string | undefined {
+  const { handedIn } = row;
+  if (!handedIn || !student) return undefined;
+  const { attempts } = student;
+  if (attempts.length > 0 && attempts.every((attempt) => findPlatformTime(attempt))) {
+    const isSignificant = grades.some(
+      (grade) =>
+        appliesTo(row, grade.column) && couldChangeGrade(handedIn, student, grade, session),
+    );
+    return isSignificant
+      ? `the platform's timestamp for ${label} takes priority over "handed in".`
+      : undefined;
+  }
+  const isTimeMissing = listTimes(row, student, grades).some(
+    ({ submittedAt, isLate }) => !submittedAt && isLate !== false,
+  );
+  return isTimeMissing
+    ? `"submission" doesn't name the attempt that counts for ${label}.`
+    : undefined;
+}
+
 /** Explains why a row had no effect on a student's grades, if it had none. */
 function explainNoEffect(
   row: Override,
@@ -148,28 +176,15 @@ function explainNoEffect(
   label: string,
   wasExtended: boolean,
 ): string | undefined {
-  const { attempts = [] } = student ?? {};
-  const times = listTimes(row, student, grades);
   const adjusted = grades.find(({ adjustments }) => adjustments.includes(row));
   if (row.points && !adjusted) return `${label} has no score to adjust.`;
   if (adjusted?.manualGrade !== undefined)
     return `the manual grade ${quote(adjusted.manualGrade)} for ${label} takes priority.`;
-  const isEarly = times.some(
+  const isEarly = listTimes(row, student, grades).some(
     ({ due, isLate }) => isLate && due && row.due && isBefore(row.due, due),
   );
   if (isEarly && !wasExtended) return `its date is before the deadline that ${label} missed.`;
-  const { handedIn } = row;
-  if (!handedIn) return undefined;
-  if (student && attempts.length > 0 && attempts.every((one) => findPlatformTime(one)))
-    return grades.some(
-      (grade) =>
-        appliesTo(row, grade.column) && couldChangeGrade(handedIn, student, grade, session),
-    )
-      ? `the platform's timestamp for ${label} takes priority over "handed in".`
-      : undefined;
-  return times.some(({ submittedAt, isLate }) => !submittedAt && isLate !== false)
-    ? `"submission" doesn't name the attempt that counts for ${label}.`
-    : undefined;
+  return explainUnusedTime(row, student, grades, session, label);
 }
 
 /**
@@ -240,50 +255,77 @@ function checkUnread(
   );
 }
 
-/** Asks about each row that wasn't applied, and records the rows that shouldn't be asked again. */
-export function auditDecisions(run: DecisionInputs): string[] {
-  const { session, decisions, unread } = run;
-  const { ledger, files, columns, overrides, before } = session;
+/** Returns the hashes of the rows and headers that the instructor has already been told about. */
+function listSeenHashes({ session, unread }: DecisionInputs): Set<string> {
+  const { ledger, files, before } = session;
   // A run that switches files has already said that the old one no longer applies.
   const isSwitch = unread && before.decisionsPath === relativeToTable(files, unread.file);
   const retired = isSwitch ? listRows(unread).map((row) => hashRow(row)) : [];
-  const seen = new Set([...(ledger.seenDecisions ?? []), ...retired]);
-  const applied = new Set([...overrides.values()].flat());
-  const unapplied = decisions.overrides.filter((row) => !applied.has(row));
-  const [ours, names] = [listOwnItems(run), columns.map(({ name }) => name)];
-  const addHashes = (items: readonly ReviewItem[], ...context: string[]) =>
-    items.map((item) => ({ ...item, hash: hashRow(item.row, ...context) }));
-  const open = [
-    ...addHashes(
-      unapplied.flatMap((row) => checkUnapplied(row, run, ours)),
-      ...names,
-    ),
-    ...checkApplied(run, seen).flatMap((item) => addHashes([item], item.row.note, ...names)),
-    ...checkNotes(run).flatMap((item) => addHashes([item], item.row.note)),
-    ...addHashes([...checkAssignments(run), ...checkUnread(run, seen)]),
-  ].filter(({ hash, mayBeRight }) => !mayBeRight || !seen.has(hash));
-  for (const row of decisions.lines) seen.add(hashRow(row));
-  // A manual grade may later replace an adjusted score on purpose.
-  for (const row of applied) if (row.points) seen.add(hashRow(row, row.note, ...names));
-  for (const { hash, mayBeRight } of open) if (mayBeRight) seen.add(hash);
-  const ignored = decisions.ignoredColumns.filter((name) => !seen.has(digestOf(name)));
-  for (const name of ignored) seen.add(digestOf(name));
-  ledger.seenDecisions = [...seen];
+  return new Set([...(ledger.seenDecisions ?? []), ...retired]);
+}
+
+/** Runs every check, and returns the items that still need review, each with its hash. */
+function listOpenItems(
+  run: DecisionInputs,
+  applied: ReadonlySet<Override>,
+  columnNames: readonly string[],
+  seen: Set<string>,
+): (ReviewItem & { readonly hash: string })[] {
+  const unapplied = run.decisions.overrides.filter((row) => !applied.has(row));
+  const ours = listOwnItems(run);
+  const addHash = (item: ReviewItem, ...context: string[]) => ({
+    ...item,
+    hash: hashRow(item.row, ...context),
+  });
+  const items = [
+    ...unapplied
+      .flatMap((row) => checkUnapplied(row, run, ours))
+      .map((item) => addHash(item, ...columnNames)),
+    ...checkApplied(run, seen).map((item) => addHash(item, item.row.note, ...columnNames)),
+    ...checkNotes(run).map((item) => addHash(item, item.row.note)),
+    ...checkAssignments(run).map((item) => addHash(item)),
+    ...checkUnread(run, seen).map((item) => addHash(item)),
+  ];
+  return items.filter(({ hash, mayBeRight }) => !mayBeRight || !seen.has(hash));
+}
+
+const askAboutRow = ({ row, problem, mayBeRight }: ReviewItem): string =>
+  `? ${row.location} wasn't applied: ${problem}` +
+  (mayBeRight ? ' To ignore the row, rerun the command.' : '');
+
+const askAboutIgnoredColumn = (header: string, file: string): string =>
+  `? The values under ${quote(header)} in ${file} weren't applied. Correct the ` +
+  'header, or rerun the command to ignore the column.';
+
+/** Warns if a later run wouldn't find this run's decisions file by itself. */
+function checkSavedPath({ files, ledger }: GradingSession): string[] {
   const isForgotten =
     !hasOwnDecisions(files) && ledger.decisionsPath !== relativeToTable(files, files.decisions);
+  return isForgotten
+    ? [`? The table didn't record ${files.decisions}. Pass --decisions every time.`]
+    : [];
+}
+
+/** Asks about each row that wasn't applied, and records the rows that shouldn't be asked again. */
+export function auditDecisions(run: DecisionInputs): string[] {
+  const { session, decisions } = run;
+  const { ledger, files, columns, overrides } = session;
+  const seen = listSeenHashes(run);
+  const applied = new Set([...overrides.values()].flat());
+  const columnNames = columns.map(({ name }) => name);
+  const open = listOpenItems(run, applied, columnNames, seen);
+
+  for (const row of decisions.lines) seen.add(hashRow(row));
+  // A manual grade may later replace an adjusted score on purpose.
+  for (const row of applied) if (row.points) seen.add(hashRow(row, row.note, ...columnNames));
+  for (const { hash, mayBeRight } of open) if (mayBeRight) seen.add(hash);
+  const ignored = decisions.ignoredColumns.filter((header) => !seen.has(digestOf(header)));
+  for (const header of ignored) seen.add(digestOf(header));
+  ledger.seenDecisions = [...seen];
+
   return [
-    ...open.map(
-      ({ row, problem, mayBeRight }) =>
-        `? ${row.location} wasn't applied: ${problem}` +
-        (mayBeRight ? ' To ignore the row, rerun the command.' : ''),
-    ),
-    ...ignored.map(
-      (name) =>
-        `? The values under ${quote(name)} in ${files.decisions} weren't applied. Correct the ` +
-        'header, or rerun the command to ignore the column.',
-    ),
-    ...(isForgotten
-      ? [`? The table didn't record ${files.decisions}. Pass --decisions every time.`]
-      : []),
+    ...open.map(askAboutRow),
+    ...ignored.map((header) => askAboutIgnoredColumn(header, files.decisions)),
+    ...checkSavedPath(session),
   ];
 }
