@@ -99,7 +99,8 @@ function askAboutTakenColumn({ session, items }: ColumnInputs, { cells }: Audite
 
 /** Asks about a new worksheet that has inherited grades or edits from the previous one. */
 function askAboutNewWorksheet({ session, items }: ColumnInputs, { cells }: AuditedTable): string[] {
-  const [[own], [last]] = [session.columns, items];
+  const [own] = session.columns;
+  const [last] = items;
   if (!own || !session.isNewWorksheet || session.column === undefined) return [];
   const isCarried = ({ key, exported, record, old }: AuditedCell): boolean =>
     exported !== undefined &&
@@ -157,41 +158,55 @@ const askAboutLeftEdits = ({ session }: ColumnInputs, { cells }: AuditedTable): 
           `If they belong to ${name}, move them to ${showColumn(key)}.`;
   });
 
-/** Asks about the manual grades of a column that seems to have been deleted and recreated. */
-const askAboutEmptiedColumn = ({ session }: ColumnInputs, { cells }: AuditedTable): string[] =>
-  [...new Set([...session.columns, ...session.otherColumns].map(({ key }) => key))].flatMap(
-    (key) => {
-      const own = cells.filter((cell) => cell.key === key && cell.exported !== undefined);
-      // The manual grades of a different assignment aren't missing.
-      const hasNewOwner = own.some(({ record, old, oldKey }) =>
-        record.grades.some(
-          ({ gradeItem, columnKey }) =>
-            columnKey === '' &&
-            old?.grades.some((one) => one.gradeItem === gradeItem && one.columnKey === oldKey),
-        ),
-      );
-      if (session.isNewWorksheet || hasNewOwner) return [];
-      const filled = own.filter(({ old, oldKey }) => !isPlaceholder(old?.rosterRow[oldKey] ?? ''));
-      const lost = filled.filter(
-        (cell) =>
-          isSameGrade(key, cell.previous, cell.old?.rosterRow[cell.oldKey]) &&
-          ![cell.text, ...listWritten(cell)].some((one) =>
-            isSameGrade(key, cell.previous, `${one}`),
-          ),
-      );
-      // Clearing only the manual grades is the usual way to get the computed scores.
-      const isRecreated =
-        own.every(({ exported = '' }) => isPlaceholder(exported)) &&
-        (lost.length < filled.length ||
-          lost
-            .slice(0, 1)
-            .some(({ oldKey }) => !pairColumns([], [oldKey], session.list.roster).has(oldKey)));
-      return isRecreated && lost.length > 0
-        ? `? ${showColumn(key)} is now empty in the gradebook, so these manual grades are gone: ` +
-            `${listGrades(lost)}. To keep one, enter it in the table.`
-        : [];
-    },
+/** Whether a grade that was in this cell has been hidden, to make way for another assignment. */
+const hasNewOwner = ({ record, old, oldKey }: AuditedCell): boolean =>
+  record.grades.some(
+    ({ gradeItem, columnKey }) =>
+      columnKey === '' &&
+      old?.grades.some((grade) => grade.gradeItem === gradeItem && grade.columnKey === oldKey),
   );
+
+/** Whether the previous table showed a manual grade from the gradebook, and this one doesn't. */
+function isManualGradeGone(cell: AuditedCell): boolean {
+  const { key, text, previous, old, oldKey } = cell;
+  return (
+    isSameGrade(key, previous, old?.rosterRow[oldKey]) &&
+    ![text, ...listWritten(cell)].some((grade) => isSameGrade(key, previous, `${grade}`))
+  );
+}
+
+/** Lists the cells that lost a manual grade, if their column seems to have been recreated. */
+function listEmptiedCells(
+  { session }: ColumnInputs,
+  column: readonly AuditedCell[],
+): AuditedCell[] {
+  // The manual grades of a different assignment aren't missing.
+  if (session.isNewWorksheet || column.some(hasNewOwner)) return [];
+  if (!column.every(({ exported = '' }) => isPlaceholder(exported))) return [];
+
+  const filled = column.filter(({ old, oldKey }) => !isPlaceholder(old?.rosterRow[oldKey] ?? ''));
+  const lost = filled.filter(isManualGradeGone);
+  const oldKey = lost[0]?.oldKey;
+  if (oldKey === undefined) return [];
+  // Clearing only the manual grades is the usual way to get the computed scores.
+  const isRecreated =
+    lost.length < filled.length || !pairColumns([], [oldKey], session.list.roster).has(oldKey);
+  return isRecreated ? lost : [];
+}
+
+/** Asks about the manual grades of a column that seems to have been deleted and recreated. */
+function askAboutEmptiedColumn(run: ColumnInputs, { cells }: AuditedTable): string[] {
+  const { columns, otherColumns } = run.session;
+  const keys = new Set([...columns, ...otherColumns].map(({ key }) => key));
+  return [...keys].flatMap((key) => {
+    const own = cells.filter((cell) => cell.key === key && cell.exported !== undefined);
+    const lost = listEmptiedCells(run, own);
+    return lost.length === 0
+      ? []
+      : `? ${showColumn(key)} is now empty in the gradebook, so these manual grades are gone: ` +
+          `${listGrades(lost)}. To keep one, enter it in the table.`;
+  });
+}
 
 /** Lists the previous table's columns that had grades or edits, and that this table leaves out. */
 function listHiddenKeys({ session }: ColumnInputs, { keys }: AuditedTable): string[] {
