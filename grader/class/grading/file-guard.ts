@@ -46,7 +46,8 @@ export class FileGuard {
 
   /** Checks a file's content. A file that was restored, or saved without a change, is fine. */
   #verify(file: string): fs.Stats {
-    const [stats, known] = [readStats(file), this.#files.get(file)];
+    const stats = readStats(file);
+    const known = this.#files.get(file);
     if (!stats) throw new ChangedFileError(file);
     if (known && known.fingerprint !== fingerprint(stats)) {
       if (hashFile(file) !== known.hash) throw new ChangedFileError(file);

@@ -16,11 +16,9 @@ export function forgetConflicts(record: StudentRecord, key: string): void {
 }
 
 export function suspendCell(record: StudentRecord, owner: string, key: string): void {
-  const [label, edit, scores] = [
-    `${owner} ${key}`,
-    record.manualEdits[key],
-    record.writtenScores[key],
-  ];
+  const label = `${owner} ${key}`;
+  const edit = record.manualEdits[key];
+  const scores = record.writtenScores[key];
   if (edit === undefined && !scores && !record.reportedConflicts?.[key]) return;
   if (edit !== undefined) (record.suspendedEdits ??= {})[label] = edit;
   if (scores) (record.suspendedScores ??= {})[label] = scores;

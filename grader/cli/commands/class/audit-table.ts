@@ -80,7 +80,8 @@ function describeBlocked(blocked: readonly AuditedCell[]): string[] {
 /** Lists every cell that an import would change, because any of them could undo someone's work. */
 function describeImport(changes: readonly CellChange[], cells: readonly AuditedCell[]): string[] {
   return [...new Set(changes.map(({ key }) => key))].flatMap((key) => {
-    const [name, own] = [quote(showKey(key)), changes.filter((one) => one.key === key)];
+    const name = quote(showKey(key));
+    const own = changes.filter((change) => change.key === key);
     const replaced = own.filter(({ before }) => !isPlaceholder(before));
     const filled = own.filter(({ before }) => isPlaceholder(before));
     // If no score has reached the gradebook yet, a full list would only repeat the column.

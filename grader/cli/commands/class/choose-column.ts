@@ -66,7 +66,8 @@ export function findTypedColumn(
       one.lab === lab && isOverlapping(target, one.target) && isFormerName(typed, one, table),
   );
   if (!item) return findGradebookColumn(roster, typed);
-  const [named, own] = [findNamedColumns(roster.header, typed), locateItem(item, table)];
+  const named = findNamedColumns(roster.header, typed);
+  const own = locateItem(item, table);
   if (named.length === 0 || named.some((index) => index === own))
     return requireColumn(item, roster, table);
   const isFullHeader = roster.header.some((name) => isSameName(name, typed));

@@ -12,7 +12,8 @@ import { isInColumn, type ItemMatch, type KnownTable } from './find-grade-item.t
 
 /** Returns the flags that the ledger saves for each grade item, in their stored form. */
 export function describeFlags(flags: Flags<'class'>, { due, penalty: late }: LatePolicy): Cells {
-  const [{ salt, column, seeds }, base] = [flags, flags.base !== 'mine' && flags.base];
+  const { salt, column, seeds } = flags;
+  const base = flags.base !== 'mine' && flags.base;
   const all = Object.entries({ salt, column, seeds, base, due: due && formatMoment(due), late });
   return Object.fromEntries(all.flatMap(([flag, one]) => (one ? [[flag, `${one}`]] : [])));
 }
@@ -94,7 +95,8 @@ export function describeSuiteChanges(
   { suite: old }: GradeItem,
   table: KnownTable,
 ): string[] {
-  const [before, after] = [showSuite(old, table), showSuite(now, table)];
+  const before = showSuite(old, table);
+  const after = showSuite(now, table);
   const isChanged = now && old?.digest && old.digest !== now.digest;
   const isNewlyRecorded = now && old && old.path === undefined;
   return [
