@@ -7,13 +7,23 @@ import { OUTDATED, readRecorded } from '../../support/read-recorded.ts';
 
 const README = fs.readFileSync(path.join(ROOT, 'README.md'), 'utf8');
 const course = new Course();
-// The copy has a fixed version number, but the README shows the current one.
-course.write('package.json', fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
 
-test('the lab1 report in the README is what its command prints', async () => {
-  const [, command = '', flags = '', printed = ''] =
-    /<!-- Printed by: npm run (.*) -- (.*) -->\s+```text\n([\s\S]*?)```/.exec(README) ?? [];
-  const { out } = await course.run([...command.split(' '), ...flags.split(' ')]);
+/** A copy of the course as a student first gets it, with the current version and the skeletons. */
+const untouched = new Course();
+for (const name of ['package.json', 'labs/lab1-rpc']) {
+  fs.rmSync(untouched.path(name), { recursive: true });
+  fs.cpSync(path.join(ROOT, name), untouched.path(name), { recursive: true });
+}
+
+test("the report in the README is what a student's commands print", async () => {
+  const [, commands = '', printed = ''] =
+    /<!-- Printed by: (.*) -->\s+```text\n([\s\S]*?)```/.exec(README) ?? [];
+  const [reset = [], grade = []] = commands
+    .split(' && ')
+    .map((command) => command.replace('npm run ', '').replace(' -- ', ' ').split(' '));
+  expect(await untouched.run(reset)).toMatchObject({ code: 0 });
+  const { out } = await untouched.run(grade);
+  expect(out, "the report shows the student's code with its values").toContain('«');
   // Keep the README's Node version, so that the result doesn't depend on the local one.
   const [node = ''] = /  Node [\d.]+$/m.exec(printed) ?? [];
   const report = `${out.trim().replace(/$/m, node)}\n`;
