@@ -8,6 +8,8 @@ export type FlagDeclaration = {
   readonly parse?: (typed: string, flag: string) => unknown;
   /** Whether the flag can be repeated. */
   readonly many?: true;
+  /** Whether the help and the manual leave the flag out. It is still accepted. */
+  readonly isHidden?: true;
 };
 
 /** A constraint on which flags can be combined, with its error message. */

@@ -26,7 +26,8 @@ export const INSTRUCTOR_COMMANDS = {
       suites,
       'no-suites': noSuites,
       jobs,
-      kills: declareCount('with kill-test: kill N processes (default: 10)'),
+      // Only maintainers run `class kill-test`.
+      kills: { ...declareCount('with kill-test: kill N processes (default: 10)'), isHidden: true },
       out: { value: 'PATH', description: 'write the table here (default: grades.csv)' },
       roster: {
         value: 'FILE',

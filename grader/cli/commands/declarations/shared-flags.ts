@@ -35,7 +35,7 @@ export const entry = {
 };
 export const base = {
   value: 'WHICH',
-  description: 'code for earlier labs: solution, mine, or an index.ts',
+  description: 'earlier labs: mine, solution, solution:LAB or an index.ts',
 };
 
 export const ONE_PROGRAM = {
