@@ -79,6 +79,8 @@ async function importSources() {
   register();
   return import('./cli/main.ts').catch((error) => {
     if (error?.name === 'ManifestError') fail(error.message);
+    // A syntax error, such as one in an added lab's manifest. The message has the file and line.
+    if (error?.name === 'TransformError') fail(error.message);
     if (process.env.TSX_DISABLE_CACHE) throw error;
     // tsx discards a damaged cache entry only if the entry is no longer valid JSON.
     return handOver(path.join(root, 'grader/start.mjs'), {

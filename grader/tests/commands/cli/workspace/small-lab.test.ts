@@ -97,6 +97,14 @@ test.each([
   },
 );
 
+test('a syntax error in the manifest gets its line, and no stack trace', () => {
+  editFile(course, `${TESTS}/lab.ts`, 'points:', 'points::');
+  const { code, out } = type(course, 'grade', 'lab8', '--solution', '--jobs', '1');
+  expect(out).toMatch(/lab\.ts:\d+:\d+: ERROR: Unexpected ":"/);
+  expect(out).not.toMatch(/^ +at /m);
+  expect(code).toBe(2);
+});
+
 test.runIf(chromium).each(['expect', 'node:assert'])(
   'the editor grades it, with %s',
   async (name) => {
