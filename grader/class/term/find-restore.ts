@@ -144,12 +144,13 @@ type Evidence = {
 /** Whether a backup explains the table better than the table's own ledger does. */
 function isBetterMatch(candidate: Candidate, evidence: Evidence): boolean {
   const { current, distance, copied, missingCount } = evidence;
-  // A run that crashed right after its backup has left nothing to undo.
-  if (current && hasSameFacts(candidate.edited, current.edited)) return false;
-  if (candidate.distance < distance || copied.includes(candidate.backup)) return true;
-
   // Several missing tables have probably been deleted, not renamed.
-  return candidate.distance === distance && candidate.isMissing && missingCount === 1;
+  const winsTie = candidate.distance === distance && candidate.isMissing && missingCount === 1;
+  const isCloser = candidate.distance < distance || copied.includes(candidate.backup) || winsTie;
+  if (!isCloser) return false;
+
+  // A run that crashed right after its backup has left nothing to undo.
+  return !current || !hasSameFacts(candidate.edited, current.edited);
 }
 
 /** @param matches the backups that explain the table, the closest first */
