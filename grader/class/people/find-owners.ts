@@ -201,7 +201,10 @@ function applyDecision(
   };
 }
 
-/** Returns the students in a decision, or undefined if it has a name that matches nobody. */
+/**
+ * Returns the students in a decision, or undefined unless each name matches exactly one student.
+ * @throws UsageError instead, if the row names no submission
+ */
 function findMembers(line: Decision, { people, history }: Sources): StudentKey[] | undefined {
   if (!people) return listDecidedNames(line);
   if (line.submission === '') return findDecidedStudents(people, line, history.findDropped);
