@@ -153,7 +153,11 @@ function isBetterMatch(candidate: Candidate, evidence: Evidence): boolean {
   return !current || !hasSameFacts(candidate.edited, current.edited);
 }
 
-/** @param matches the backups that explain the table, the closest first */
+/**
+ * If exactly one backup has lost its table, the instructor has probably renamed that table to
+ * restore it, so it beats a closer match.
+ * @param matches the backups that explain the table, the closest first
+ */
 function chooseBackup(matches: readonly Candidate[], missingCount: number): Candidate | undefined {
   const [closest] = matches;
   // If a backup was renamed and a different one was then copied over it, the copy is exact.

@@ -262,6 +262,7 @@ function describeSeeds(
 function keepLegacySeeds(settings: GradeSettings, item: GradeItem | undefined): GradeSettings {
   const { salt, ...others } = settings;
   if (!item || !salt) return settings;
+  // An item without `aliases` was saved before 1.5.0, so its own salt is the legacy salt.
   const legacySalt = item.aliases ? item.legacySalt : (item.flags ?? settings).salt;
   return salt === legacySalt ? { ...others, seedKey: salt } : settings;
 }
