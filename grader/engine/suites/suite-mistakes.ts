@@ -69,11 +69,20 @@ function listUncheckedRules({ customRules, lab }: CustomSuite): string[] {
   });
 }
 
+/** Lists the warnings from the suite's own scenarios. Its author can't fix a built-in one. */
+export function listScenarioWarnings(
+  rows: readonly GradedScenario[],
+  { entries }: CustomSuite,
+): string[] {
+  return rows
+    .filter((row) => entries.some(({ id, isBuiltIn }) => id === row.id && !isBuiltIn))
+    .flatMap(({ id, warnings = [] }) => warnings.map((text) => `${id}: ${text}`));
+}
+
 /** Adds a suite's warnings and errors to a grade, without leaking details of hidden scenarios. */
 export function addSuiteMistakes(graded: Grade, suite: CustomSuite): Grade {
-  const warnings = graded.rows
-    .filter(({ id }) => visibilityOf(suite, id) !== 'nothing')
-    .flatMap(({ id, warnings: all = [] }) => all.map((text) => `${id}: ${text}`));
+  const visibleRows = graded.rows.filter(({ id }) => visibilityOf(suite, id) !== 'nothing');
+  const warnings = listScenarioWarnings(visibleRows, suite);
   const grade = { ...graded, remarks: [...(graded.remarks ?? []), ...warnings] };
   if (suite.entries.some(({ id }) => visibilityOf(suite, id) !== 'everything')) return grade;
   const rows = grade.rows.map((row) => locateSuiteError(row, suite));

@@ -31,16 +31,20 @@ test.each([
   warn.mockRestore();
 });
 
-test("a suite's scenario still passes, and its author sees the warning", async () => {
+test.each([
+  { kind: "the suite's own", isBuiltIn: false, said: [`mine: ${WARNING}`] },
+  { kind: 'built in', isBuiltIn: true, said: [] },
+])("a scenario that is $kind passes, and the suite's author sees $said", async (example) => {
+  const { isBuiltIn, said } = example;
   const scenario = createScenario([]);
   const { program } = await openSubmission(lab, entry);
   const seeds = [{ number: 1, seed: 'one' }];
   const settings = { keepGoing: false, rerunRate: 0, tailSize: 0 };
   const task = { type: 'run', scenario: 'mine', seeds, ...settings };
   const host = createHostInProcess(await loadKit(lab.id), { mine: scenario });
-  const mine = { id: 'mine', part: lab.parts[0], scenario };
+  const mine = { id: 'mine', part: lab.parts[0], scenario, isBuiltIn };
   const row = judgeScenario(mine, seeds, false, await host.run(program, task), program.mapStack);
   const suite = { lab, entries: [mine], manifest: { shows: 'claim', showsFor: {} } };
   const { remarks } = addSuiteMistakes({ rows: [row] }, suite);
-  expect([row.verdict, remarks]).toEqual(['pass', [`mine: ${WARNING}`]]);
+  expect([row.verdict, remarks]).toEqual(['pass', said]);
 });
