@@ -5,11 +5,11 @@ const ANSWERS_PAGE = 'docs/answers.md';
 const NOTICE =
   '# Worked answers\n\nYour instructor has left the worked answers out of this course.\n';
 
-/** Matches a table row or a listed command that needs a worked answer. */
-const OFFER = /^(?=\||npm run ).*(npm run solution lab\d+[a-z]|--answer\b).*\r?\n/gm;
+/** Matches a table row, a listed command or a comment that needs a worked answer. */
+const OFFER = /^(?=\||npm run |<!--).*(npm run solution lab\d+[a-z]|--answer\b).*\r?\n/gm;
 
-/** Matches a code block that `npm run check` has filled in from a solution. */
-const EXCERPT = /^```\w+ +file="?solutions\/.*\r?\n[^]*?^```/gm;
+/** Matches a code block that is an excerpt of a solution, or output that quotes one. */
+const EXCERPT = /^```\w+ +(file|quotes)="?solutions\/.*\r?\n[^]*?^```/gm;
 
 /** Returns a page without its quoted solutions and its offers of worked answers. */
 export const removeOffersFromPage = (page: Buffer): Buffer =>

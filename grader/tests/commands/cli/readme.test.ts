@@ -3,6 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../../engine/paths.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
+import { QUOTED_ANSWER } from '../../support/quoted-answer.ts';
 import { OUTDATED, readRecorded } from '../../support/read-recorded.ts';
 
 const README = fs.readFileSync(path.join(ROOT, 'README.md'), 'utf8');
@@ -17,13 +18,14 @@ for (const name of ['package.json', 'labs/lab1-rpc']) {
 
 test("the report in the README is what a student's commands print", async () => {
   const [, commands = '', printed = ''] =
-    /<!-- Printed by: (.*) -->\s+```text\n([\s\S]*?)```/.exec(README) ?? [];
+    /<!-- Printed by: (.*) -->\s+```text.*\n([\s\S]*?)```/.exec(README) ?? [];
   const [reset = [], grade = []] = commands
     .split(' && ')
     .map((command) => command.replace('npm run ', '').replace(' -- ', ' ').split(' '));
   expect(await untouched.run(reset)).toMatchObject({ code: 0 });
   const { out } = await untouched.run(grade);
   expect(out, "the report shows the student's code with its values").toContain('«');
+  expect(out, 'the tests for leaks search for this line').toContain(QUOTED_ANSWER);
   // Keep the README's Node version, so that the result doesn't depend on the local one.
   const [node = ''] = /  Node [\d.]+$/m.exec(printed) ?? [];
   const report = `${out.trim().replace(/$/m, node)}\n`;

@@ -17,6 +17,7 @@ import { LABS, type Lab } from '../../../../labs/index.ts';
 import { createSharedFolder } from '../../../support/temp-folder.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 import { linkPackages } from '../../../support/link-packages.ts';
+import { QUOTED_ANSWER } from '../../../support/quoted-answer.ts';
 import { findDeadLinks } from '../../../support/site/dead-links.ts';
 import { listFiles } from './list-files.ts';
 
@@ -265,6 +266,7 @@ describe('a handout', () => {
     expect(offering.map(([file]) => file)).toEqual([]);
     expect(findSpoilers(texts, listSpoilingLines())).toEqual([]);
     expect(findAnswerOffers(texts)).toEqual([]);
+    expect(texts.get('node_modules/partial-failure/README.md')).not.toContain(QUOTED_ANSWER);
     const commands = texts.get('AGENTS.md')?.match(/(?<=npm run )[\w-]+/g);
     expect(commands).toEqual(['progress', 'hint', 'explain', 'replay']);
     expect(
