@@ -144,7 +144,7 @@ export const RUNNING_DEFENCES = {
   watchdog: defence(
     'A watchdog thread detects a program that hangs.',
     'grader/engine/host/watchdog.ts',
-    'now - beatAt > HANG_TIMEOUT_MS',
+    'now - beatAt > maxEventMs',
     'false',
   ),
   'time-to-return': defence(
