@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { launchChromium, type Page } from '../../../tools/browser/chromium.ts';
-import { BOARD_MOVES } from './recording.ts';
+import { BOARD_MOVES, CODE_BEFORE_ANSWER } from './recording.ts';
 
 async function replaceCode(tab: Page, text: string): Promise<void> {
   await tab.click('.cm-content');
@@ -31,9 +31,19 @@ async function failOtherLab(tab: Page, root: string): Promise<void> {
   );
 }
 
+async function continueFromAnswer(tab: Page, root: string): Promise<void> {
+  await tab.goto(pathToFileURL(path.join(root, 'site/lab6-editor.html')).href);
+  await replaceCode(tab, CODE_BEFORE_ANSWER);
+  await tab.goto(pathToFileURL(path.join(root, 'site/lab6.html')).href);
+  await tab.click('text=Show the answer to step A1');
+  await tab.click('text=Continue from this answer in the editor');
+  await tab.click('button:text("Continue from this answer")');
+  await tab.waitForSelector('#step-A1.complete');
+}
+
 /**
  * Simulates a student who creates two files, deletes one, passes step A1, and plays on the board.
- * They then fail the first step of Lab 2.
+ * They then fail the first step of Lab 2, and continue from an answer in Lab 6.
  * @param root a clone with Lab 1 solved and the site built in `site/`
  * @returns all of `localStorage`, as JSON
  */
@@ -55,6 +65,7 @@ export async function recordEditor(root: string): Promise<string> {
   await tab.waitForSelector('#step-A1.complete');
   await playOnBoard(tab);
   await failOtherLab(tab, root);
+  await continueFromAnswer(tab, root);
   const stored = await tab.evaluate<string>('JSON.stringify({ ...localStorage }, undefined, 2)');
   await browser.close();
   return stored;

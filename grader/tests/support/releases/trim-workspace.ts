@@ -21,6 +21,9 @@ const LEFT_OUT = /^notes\/|^labs\/lab.*\.md$|^labs\/lab[^1].*(\.test\.ts|\/plays
  */
 const KEPT = /^(suites\/.*|grader\/.*\.mjs|package\.json|tsconfig\.json)$/;
 
+/** The bundler would include all of these, and everything that they import. */
+const IMPORTED_BY_FOLDER = /^grader\/.*\/(scenarios\/|story\/index\.ts$)/;
+
 const onlyUpdate: Plugin = {
   name: 'only-update',
   setup({ onResolve }) {
@@ -34,9 +37,7 @@ const onlyUpdate: Plugin = {
 async function trimCourse(archive: Buffer, folder: string): Promise<Buffer> {
   fs.writeFileSync(path.join(folder, 'course.tgz'), archive);
   const course: Files = (await readArchive(path.join(folder, 'course.tgz'))) ?? new Map();
-  // Delete the scenarios first. They are imported by folder, so the bundler would otherwise include
-  // all of them and everything that they import.
-  for (const file of course.keys()) if (/^grader\/.*\/scenarios\//.test(file)) course.delete(file);
+  for (const file of course.keys()) if (IMPORTED_BY_FOLDER.test(file)) course.delete(file);
   const { metafile } = await build({
     entryPoints: ['./grader/cli/main.ts'],
     absWorkingDir: writeFiles(path.join(folder, 'course'), course),
