@@ -31,6 +31,12 @@ export class ClockHistory {
     return Math.max(0, ...slow.map(({ rate, until }) => until + length / rate));
   }
 
+  /** @internal The latest end of `length` ms on this clock that start at `since`. */
+  findLatestEnd(since: Millis, length: Millis): Millis {
+    const currentRate = Math.min(1, product(this.#rates));
+    return Math.max(since + length / currentRate, this.slowSleepEnd(length));
+  }
+
   #ratesSince(since: Millis): readonly number[] {
     // Include rates that ended exactly at `since`: a sleep may have begun in the same instant.
     const past = this.#pastRates.filter(({ until }) => until >= since).map(({ rate }) => rate);

@@ -40,6 +40,7 @@ export class RunJudge {
       report: Object.assign(report, { ignores: (rule: string) => !checked.has(rule) }),
       now: () => run.now(),
       after: (ms, check) => run.after(ms, check),
+      holdScenario: run.holdScenario,
       faultsInForce: run.faultsInForce,
       options: run.options,
     };

@@ -12,6 +12,8 @@ export class ScenarioRunner {
   readonly #beforeCode: () => void;
   readonly #onEnd: () => void;
   #waiters: Waiter[] = [];
+  /** The time, in µs, before which none of the scenario's waits ends. See `holdUntil`. */
+  #heldUntil = 0;
   #failure: { readonly error: unknown } | undefined;
 
   /** `beforeCode` is called before scenario code runs, and `onEnd` when the scenario succeeds. */
@@ -32,15 +34,44 @@ export class ScenarioRunner {
 
   sleep(ms: Millis): Promise<void> {
     const { promise, resolve } = deferred<void>();
-    this.runEvent(resolve, ms);
+    this.resume(resolve, ms);
     return promise;
+  }
+
+  /** Like `runEvent`, but also waits for the end of a hold. */
+  resume(run: () => void, after: Millis = 0): void {
+    this.#scheduleWakeup(after, () => {
+      this.#beforeCode();
+      run();
+      return true;
+    });
+  }
+
+  /** Postpones the scenario's wakeups, and with them its next steps, until `time` in µs. */
+  holdUntil(time: number): void {
+    this.#heldUntil = Math.max(this.#heldUntil, time);
+  }
+
+  get isHeld(): boolean {
+    return this.#kernel.now < this.#heldUntil;
+  }
+
+  /** Schedules a scenario event for `ms` from now, or for the end of a hold if that is later. */
+  #scheduleWakeup(ms: Millis, wake: () => boolean): void {
+    const wakeUnlessHeld = (): boolean => {
+      if (!this.isHeld) return wake();
+      this.#kernel.scheduleStoryEvent(this.#heldUntil, wakeUnlessHeld);
+      return false;
+    };
+    const time = this.#kernel.now + Math.round(ms * MICROS_PER_MS);
+    this.#kernel.scheduleStoryEvent(time, wakeUnlessHeld);
   }
 
   until(isReady: () => boolean, within: Millis): Promise<boolean> {
     const { promise, resolve } = deferred<boolean>();
     const waiter: Waiter = { isReady, resolve };
     this.#waiters.push(waiter);
-    this.#kernel.scheduleStoryEvent(this.#kernel.now + Math.round(within * MICROS_PER_MS), () => {
+    this.#scheduleWakeup(within, () => {
       if (!this.#waiters.includes(waiter)) return false;
       this.#waiters = this.#waiters.filter((other) => other !== waiter);
       this.#beforeCode();
@@ -57,7 +88,7 @@ export class ScenarioRunner {
       const ready = this.#waiters.filter((waiter) => waiter.isReady());
       if (ready.length === 0) return;
       this.#waiters = this.#waiters.filter((waiter) => !ready.includes(waiter));
-      for (const waiter of ready) this.runEvent(() => waiter.resolve(true));
+      for (const waiter of ready) this.resume(() => waiter.resolve(true));
     } catch (error) {
       this.fail(error);
     }

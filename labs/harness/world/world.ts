@@ -179,8 +179,19 @@ export class World extends WorldCore {
     this.#kernelLimits.events = this.limits.events;
   }
 
+  /**
+   * @internal Keeps the scenario's waits, and the run, from ending in the next `ms`. A check that
+   * is due exactly then still comes first.
+   */
+  holdScenario(ms: Millis): void {
+    const until = this.kernel.now + Math.round(ms * MICROS_PER_MS) + 1;
+    this.#scenarioRunner.holdUntil(until);
+    this.#kernelLimits.until = Math.max(this.#kernelLimits.until, until);
+  }
+
   /** Ends the run normally after the current event. */
   finish(): void {
+    if (this.#scenarioRunner.isHeld) return this.#scenarioRunner.resume(() => this.finish());
     this.recorder?.recordAction({ do: 'finish' });
     this.kernel.finish();
   }

@@ -15,6 +15,25 @@ test('sleep advances virtual time exactly, without waiting in real time', async 
   expect(end).toMatchObject({ end: 'done', at: 3_600_000.001 });
 });
 
+test.each([
+  ['a sleep', (world: World) => world.sleep(10)],
+  ['a timeout', (world: World) => world.until(() => false, 10)],
+  ['a condition', (world: World) => world.until(() => true, 10)],
+])('a hold postpones %s', async (_, wait) => {
+  let resumedAt;
+  await new TestRun().story(async (world) => {
+    world.holdScenario(500);
+    await wait(world);
+    resumedAt = world.now();
+  });
+  expect(resumedAt).toBe(500.001);
+});
+
+test('a hold postpones the end of the run', async () => {
+  const end = await new TestRun().story(async (world) => world.holdScenario(500));
+  expect(end).toMatchObject({ end: 'done', at: 500.001 });
+});
+
 test('until returns when its condition holds, or returns false on timeout', async () => {
   const run = new TestRun().start(pair());
   await run.story(async (world) => {

@@ -7,6 +7,12 @@ import type { Command, Configuration, Term } from '../../../../../labs/lab3-raft
 import type { RuleContext } from '../rule-texts.ts';
 import { citeProposal } from '../cite-events.ts';
 import { cite, formatMs } from '../../../../kit/values.ts';
+import {
+  extendDeadline,
+  EXTENSION,
+  formatLimit,
+  type Deadline,
+} from '../../../../kit/extend-deadline.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import {
   countDifferences,
@@ -22,6 +28,7 @@ import type { RunFacts } from '../facts/run-facts.ts';
 import { formatPosition as position } from '../texts/descriptions.ts';
 import type { ServerState } from '../facts/server-state.ts';
 import type { AcceptedProposal } from '../facts/run-watcher.ts';
+import { MAX_TIME_TO_APPLY } from '../wire/wire.ts';
 
 type Context = RuleContext<['members-keep-up', 'accepts-permitted-change']>;
 
@@ -60,7 +67,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     const { life } = server;
     const { servers } = isConfiguration(command) ? command : this.#newest(server);
     if (!this.#isQuiet(at, proposed.term)) return;
-    this.context.after(MAX_WAIT_MS, () => {
+    const check = (): void => {
       if (!this.#isQuiet(at, proposed.term) || !server.isUp || server.life !== life) return;
       const current = this.#newest(server);
       // A leader that has removed itself no longer has to make progress.
@@ -72,8 +79,12 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
       const running = current.servers.filter((id) => this.facts.server(id).isAwake);
       if (running.length < majoritySize(current)) return;
       const behind = awake.find((one) => one.lastApplied < proposed.index);
-      if (behind) this.#reportBehind(behind, awake, current, accepted);
-    });
+      if (!behind) return;
+      const deadline = { nodes: [server, behind], since: at, limit: MAX_TIME_TO_APPLY };
+      if (extendDeadline(this.context, deadline)) this.context.after(EXTENSION, check);
+      else this.#reportBehind(behind, awake, current, accepted, deadline);
+    };
+    this.context.after(MAX_TIME_TO_APPLY, check);
   }
 
   #reportBehind(
@@ -81,6 +92,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     awake: readonly ServerState[],
     configuration: PlacedConfiguration,
     accepted: AcceptedProposal,
+    deadline: Deadline,
   ): void {
     const { server, at, proposed } = accepted;
     const now = this.context.now();
@@ -90,8 +102,8 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     const text =
       `${server.id}, leading term ${proposed.term}, accepted entry ${position(proposed)} at ` +
       `${formatMs(at)}. The run was calm, but ${formatMs(now - at)} later ${id} has applied ` +
-      `only entries up to ${lastApplied}. The configuration is ` +
-      `${describeConfiguration(configuration)}.${stuck.text}`;
+      `only entries up to ${lastApplied}; the limit is ${formatLimit(deadline)}. The ` +
+      `configuration is ${describeConfiguration(configuration)}.${stuck.text}`;
     const events = proveStuck(citeProposal(accepted), stuck, behind, now);
     this.report('members-keep-up', stuck.node, text, events);
   }

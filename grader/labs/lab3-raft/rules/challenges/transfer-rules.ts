@@ -74,6 +74,8 @@ class TransferRules extends Rules<Context> implements Monitor {
   /** Each server's latest `transferLeadership` call: its time, and the term the server led. */
   readonly #lastRequests = new Map<NodeId, { at: Millis; readonly term: number | undefined }>();
   #calm = false;
+  /** The highest term in any message so far, not counting pre-votes. */
+  #newestTerm = 0;
 
   observe(event: TraceEvent): void {
     if (event.type === 'calm') this.#calm = true;
@@ -99,6 +101,7 @@ class TransferRules extends Rules<Context> implements Monitor {
   #sent(event: EventOf<'send'>): void {
     const { node, life, message } = event;
     if (this.#transfer) recordRequest(this.#transfer, event);
+    this.#newestTerm = Math.max(this.#newestTerm, messageTerm(message) ?? 0);
     const term = isFromLeader(message) ? (messageTerm(message) ?? 0) : 0;
     if (term <= (this.#leader?.term ?? 0)) return;
     this.#leader = { node, life, term };
@@ -121,7 +124,8 @@ class TransferRules extends Rules<Context> implements Monitor {
     }
     const transfer: Transfer = { event, from: node, life, to, at, term, unanswered: new Map() };
     this.#transfer = transfer;
-    if (this.#calm) this.context.after(MAX_TRANSFER_MS, () => this.#checkFinished(transfer));
+    if (this.#calm && this.#newestTerm === term)
+      this.context.after(MAX_TRANSFER_MS, () => this.#checkFinished(transfer));
   }
 
   #checkFinished({ from, to, event, term, stage = 'asked' }: Transfer): void {

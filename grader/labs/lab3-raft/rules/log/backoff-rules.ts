@@ -53,6 +53,8 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   readonly #installing = new Map<string, { readonly at: Millis; refused: number }>();
   /** The index of the last acknowledged snapshot, by `followerKey`. */
   readonly #installed = new Map<string, Index>();
+  /** The requests with entries that haven't arrived. */
+  readonly #undelivered = new Set<SentRequest>();
   readonly #successes: LastSuccesses;
 
   constructor(context: Context, facts: RunFacts, successes: LastSuccesses) {
@@ -61,11 +63,32 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   /**
-   * Records a snapshot in flight. The leader can't back off any further, so its requests are
-   * treated as heartbeats until the follower replies.
+   * With a snapshot in flight, the leader can't back off any further, so its requests are treated
+   * as heartbeats until the follower replies.
    */
-  recordInstall({ to, args, at }: SentRequest, server: ServerState): void {
-    this.#installing.set(followerKey(server, args.term, to), { at, refused: 0 });
+  recordRequest(request: SentRequest, server: ServerState): void {
+    const { method, to, args, at } = request;
+    if (method === 'InstallSnapshot')
+      this.#installing.set(followerKey(server, args.term, to), { at, refused: 0 });
+    if (method === 'AppendEntries' && args.entries.length > 0) this.#undelivered.add(request);
+  }
+
+  recordDelivery(request: SentRequest): void {
+    this.#undelivered.delete(request);
+  }
+
+  /**
+   * Whether the leader has sent the refused entry since `since`, in a request that didn't arrive.
+   * A leader that pipelines then assumes again that the follower has the entry.
+   */
+  #hasLostEntry({ to, args: { term } }: SentRequest, index: Index, since: Millis): boolean {
+    return [...this.#undelivered].some((sent) => {
+      if (sent.method !== 'AppendEntries' || sent.to !== to || sent.at < since) return false;
+      const { prevLogIndex, entries } = sent.args;
+      return (
+        sent.args.term === term && prevLogIndex < index && index <= prevLogIndex + entries.length
+      );
+    });
   }
 
   recordReply(sent: SentReply): void {
@@ -109,6 +132,8 @@ export class BackoffRules extends RulesWithFacts<Context, RunFacts> {
     before.count++;
     before.at = at;
     if (before.count < MAX_REFUSALS) return;
+    if (this.#hasLostEntry(request, prevLogIndex, before.first.at))
+      return void this.#refused.delete(key);
     const prev = position({ index: prevLogIndex, term: prevLogTerm });
     const first = cite(before.first, `receives the first refusal of prevLogIndex ${prev}`);
     const last = cite(event, `receives refusal number ${before.count}, ${describeRefusal(reply)}`);

@@ -46,8 +46,9 @@ function watch(context: Context, facts: RunFacts): RunWatcher {
       if (!server.termsLedInThisLife.has(request.args.term))
         rules.checkLeaderCompleteness(server, request.args.term, citeRequest(request));
       if (request.method === 'AppendEntries') rules.checkAppendEntries(request, server);
-      else backoff.recordInstall(request, server);
+      backoff.recordRequest(request, server);
     },
+    onRequestDelivered: ({ request }) => backoff.recordDelivery(request),
     onReply: (reply) => backoff.recordReply(reply),
     onReplyDelivered: (received) => backoff.checkBackoff(received),
     onProposal: (command) => proposals.countProposal(command),

@@ -101,6 +101,20 @@ describe('next-index-backs-off', () => {
     expect(asks(20, 0)).toEqual([]);
   });
 
+  test.each([
+    { isLost: true, broken: [] },
+    { isLost: false, broken: ['next-index-backs-off'] },
+  ])('a leader resends the refused entry each time: %j', ({ isLost, broken }) => {
+    const run = led();
+    const log = run.proposeAndSave('n1', 1, [], 'x1');
+    for (let i = 0; i < 7; i++) {
+      run.wait(50).exchange(run.append('n1', 'n2', 1, [1, 1]), createAppendRefusal(1));
+      const retry = run.append('n1', 'n2', 1, [0, 0], log);
+      if (!isLost) run.deliver(retry);
+    }
+    expect(run.brokenRules).toEqual(broken);
+  });
+
   test('allows refused heartbeats while a snapshot is in flight', () => {
     const beats = (isAnswered: boolean, apart = 25, count = 40): readonly string[] => {
       const run = led().save('n1', {

@@ -288,6 +288,19 @@ describe('makes-progress', () => {
     expect((run.violations[0] as Violation).node).toBe('n3');
   });
 
+  test.each([
+    { slowed: 'n3', reportedAt: 7700 },
+    { slowed: 'n2', reportedAt: 1660 },
+  ])('waits for a sleep that n3 began on a slow clock: %j', ({ slowed, reportedAt }) => {
+    const run = lead();
+    for (const phase of ['begin', 'end'])
+      run.emit({ ...fault, kind: 'skew', nodes: [slowed], rate: 0.2, phase });
+    beats(run.calm(), 200);
+    all(run, run.proposeAndSave('n1', 1, [], 'x1'), ['n1', 'n2']);
+    const isReportedAt = (time) => run.at(time).brokenRules.includes('makes-progress');
+    expect([isReportedAt(reportedAt - 200), isReportedAt(reportedAt)]).toEqual([false, true]);
+  });
+
   test('is satisfied once every running server has applied the entry', () => {
     const { run, log } = accepted();
     expect(all(run, log, ['n1', 'n2', 'n3']).at(2000).brokenRules).toEqual([]);

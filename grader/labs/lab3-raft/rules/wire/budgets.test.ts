@@ -23,6 +23,19 @@ describe('few-messages, few-bytes', () => {
     expect(sends({}, 6)).toEqual([]);
   });
 
+  test.each([
+    { options: { messages: 20, budgetPeriod: 400 }, gap: 50, broken: [] },
+    { options: { bytes: 4000, budgetPeriod: 400 }, gap: 50, broken: [] },
+    { options: { messages: 20, budgetPeriod: 400 }, gap: 20, broken: ['few-messages'] },
+    { options: { messages: 20 }, gap: 50, broken: ['few-messages'] },
+  ])('heartbeats in a long run: %j', ({ options, gap, broken }) => {
+    const run = new HandWrittenRaftRun(options).elect('n1', 1, ['n2']);
+    while (run.wait(gap).now < 5000)
+      for (const to of ['n2', 'n3'])
+        run.exchange(run.append('n1', to, 1, [0, 0]), createAppendSuccess(1));
+    expect(run.brokenRulesOnRequest).toEqual(broken);
+  });
+
   test('reports exceeding the byte limit', () => {
     expect(sends({ bytes: 10_000 }, 5)).toEqual([]);
     expect(sends({ bytes: 300 }, 5)).toEqual(['few-bytes']);

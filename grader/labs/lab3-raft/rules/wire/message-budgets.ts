@@ -1,6 +1,8 @@
 /**
  * Implements few-messages and few-bytes. A scenario sets the limits with these options:
  * - `messages`, `bytes`: the number and total size of all servers' requests.
+ * - `budgetPeriod`: how long after the first election those two limits start to grow. From then on
+ *   they allow for more heartbeats, since a slower program makes the run longer.
  * - `unanswered`: rapid retries to a server that isn't replying, in addition to heartbeats.
  * - `twins`: AppendEntries requests that closely follow an identical one.
  */
@@ -12,6 +14,7 @@ import { citeRequest } from '../cite-events.ts';
 import { cite, formatInteger, formatMs, isFields } from '../../../../kit/values.ts';
 import { describeRefusal, describeRequest } from '../texts/descriptions.ts';
 import type { NodeEvent, SentRequest } from '../facts/requests.ts';
+import type { RunFacts } from '../facts/run-facts.ts';
 import { followerKey, type ServerState } from '../facts/server-state.ts';
 import type { DeliveredReply, RunWatcher } from '../facts/run-watcher.ts';
 import { HEARTBEAT_INTERVAL } from './wire.ts';
@@ -25,8 +28,12 @@ export const readLimit = ({ options }: Pick<MonitorContext, 'options'>, name: st
 
 export const messageBudgetRules = { rules: RULES, watch };
 
-function watch(context: Context): RunWatcher[] {
-  return [totalsRule(context), unansweredRequestsRule(context), duplicateHeartbeatRule(context)];
+function watch(context: Context, facts: RunFacts): RunWatcher[] {
+  return [
+    totalsRule(context, facts),
+    unansweredRequestsRule(context),
+    duplicateHeartbeatRule(context),
+  ];
 }
 
 // ---- Totals for the run ----
@@ -56,9 +63,26 @@ function findResentEntries(
 const resentCount = (again: ResentEntries | undefined): number =>
   again ? again.last - again.first + 1 : 0;
 
-function totalsRule(context: Context): RunWatcher {
-  const [messages, bytes] = [readLimit(context, 'messages'), readLimit(context, 'bytes')];
-  if (messages === Infinity && bytes === Infinity) return {};
+/** About the size of an AppendEntries without entries. */
+const HEARTBEAT_BYTES = 170;
+
+/** The limits after `ledFor` ms with a leader. Step B2 allows twice the heartbeats needed. */
+function findLimits(
+  context: Context,
+  { serverNames }: RunFacts,
+  ledFor: Millis,
+): { messages: number; bytes: number } {
+  const overtime = Math.max(0, ledFor - readLimit(context, 'budgetPeriod'));
+  const heartbeats = 2 * (serverNames.length - 1) * Math.ceil(overtime / HEARTBEAT_INTERVAL);
+  return {
+    messages: readLimit(context, 'messages') + heartbeats,
+    bytes: readLimit(context, 'bytes') + heartbeats * HEARTBEAT_BYTES,
+  };
+}
+
+function totalsRule(context: Context, facts: RunFacts): RunWatcher {
+  if (['messages', 'bytes'].every((name) => readLimit(context, name) === Infinity)) return {};
+  let ledSince: Millis | undefined;
   const sent = new Map<NodeId, { readonly count: number; readonly last: NodeEvent }>();
   let [count, size] = [0, 0];
   let longest: ResentEntries | undefined;
@@ -70,6 +94,7 @@ function totalsRule(context: Context): RunWatcher {
         delivered,
       ),
     onRequest: (request, server) => {
+      if (request.method !== 'RequestVote') ledSince ??= request.at;
       const again = findResentEntries(request, server);
       if (!again || resentCount(again) <= resentCount(longest)) return;
       const reason = lastReplies.get(followerKey(server, request.args.term, request.to));
@@ -82,6 +107,7 @@ function totalsRule(context: Context): RunWatcher {
       size += more;
       const own = { count: (sent.get(node)?.count ?? 0) + 1, last: event };
       sent.set(node, own);
+      const { messages, bytes } = findLimits(context, facts, event.at - (ledSince ?? event.at));
       if (count <= messages && size <= bytes) return;
       const most = [...sent.values()].toSorted((a, b) => b.count - a.count)[0] ?? own;
       const now = cite(most.last, `sends its request number ${most.count}`);

@@ -92,10 +92,10 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   }
 
   #expectProgress(quiet: ShardQuiet, requirement: Omit<ProgressRequirement, 'timeout'>): void {
-    const report = (now: Millis): void => {
+    const report: ProgressRequirement['report'] = (now, deadline) => {
       const waited = now - Math.max(requirement.since, quiet.since ?? now);
       if (quiet.minority.isEmpty || Math.round(waited) >= MAX_MAJORITY_TIME)
-        requirement.report(now);
+        requirement.report(now, deadline);
       else this.#expectProgress(quiet, requirement);
     };
     expectProgress(this.context, quiet, { ...requirement, timeout: MAX_TIME, report });
