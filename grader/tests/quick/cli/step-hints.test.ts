@@ -60,11 +60,29 @@ test("the student's code comes first, and the step's hints last", async () => {
 
 test('without a broken rule, there is no hint about the code', async () => {
   const vacuous = await listFailureHints('1a-unknown', { text: 'Nothing happened.' });
-  expect(vacuous.map(({ title }) => title)).toEqual(['What happened', ...OF_STEP]);
+  expect(vacuous.map(({ title }) => title)).toEqual(['What happened']);
   const unwritten = await listHints(step, style);
   expect(unwritten.map(({ title }) => title)).toEqual(OF_STEP);
   expect(unwritten[0]?.paragraphs[0]).toMatch(/^This hint describes the reference solution\. /);
 });
+
+test.each([
+  ['pass', []],
+  ['vacuous', OF_STEP],
+])(
+  "an unjudged scenario's hints, if its step's other scenario has the verdict %s",
+  async (other, rest) => {
+    const row = {
+      id: '1a-unknown',
+      steps: ['A1'],
+      verdict: 'vacuous',
+      failure: { text: 'Nothing.' },
+    };
+    const rows = [row, { id: '1a-other', steps: ['A1'], verdict: other }];
+    const hints = await listHints({ ...step, ...row, scenario: row.id, rows }, style);
+    expect(hints.map(({ title }) => title)).toEqual(['What happened', ...rest]);
+  },
+);
 
 test('hints are about the rule and the step that the report shows first', async () => {
   const failed = (id: string, steps: readonly string[], rule: string) => {

@@ -1,4 +1,8 @@
 import { expect, test } from 'vitest';
+import { World } from '#harness';
+import { createSeed } from '../../../engine/base/seeds.ts';
+import { explainMissedCoverage } from '../../../engine/grading/explanations.ts';
+import { Story } from '../../../kit/story.ts';
 import { judgeScenario } from '../../../engine/grading/score.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { readSuite } from '../../../engine/suites/suite.ts';
@@ -24,6 +28,29 @@ test('a vacuous result says what happened, what was needed, and what to do', asy
   );
   expect(explain(10, {})).toMatch(/^10 runs finished, and none broke a rule\. But this scenario/);
   expect(explain(1, {})).toMatch(/^This run broke no rule\..* did not happen here\./);
+});
+
+test.each([
+  ['a reply', 'With seed 3, the scenario last waited 200 ms for a reply, and gave up at 250 ms.'],
+  [
+    undefined,
+    'waited 200 ms for your program, and gave up at 250 ms. That was after its note "Go."',
+  ],
+])('a vacuous result names the last timeout before the miss: %s', async (what, expected) => {
+  const world = new World({ seed: createSeed('a', 3) });
+  const story = new Story(world, { seen: 'something happened' });
+  await world.run(async () => {
+    await story.until(() => false, 50, 'an earlier event');
+    story.note('Go.');
+    await story.until(() => false, 200, what);
+    await story.until(() => true, 100, 'something that happens');
+    story.witness('seen', false);
+    await story.until(() => false, 100, 'a later event');
+  });
+  const reasons = story.explainMissedWitnesses();
+  expect(explainMissedCoverage(8, { seen: 'something happened' }, ['seen'], reasons)).toContain(
+    expected,
+  );
 });
 
 test('a scenario that ran no seed never passes', async () => {
