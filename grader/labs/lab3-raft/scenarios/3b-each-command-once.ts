@@ -11,7 +11,7 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['few-bytes'],
   // Allows sending each command twice to both followers, plus heartbeats.
-  options: { bytes: 2 * 2 * COMMANDS * BYTES + 12_000 },
+  options: { bytes: 2 * 2 * COMMANDS * BYTES + 12_000, budgetPeriod: 800 },
   finalCheck: { skip: 'its messages would count toward the limit, and there are no faults' },
   witnesses: { agreed: 'all servers applied twelve commands of 900 bytes each' },
   async run(story) {

@@ -8,7 +8,7 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['few-messages'],
   // 60 heartbeats plus 20 requests for the commands, doubled for slack.
-  options: { messages: 160 },
+  options: { messages: 160, budgetPeriod: 1500 },
   finalCheck: { skip: 'its messages would count toward the limit, and there are no faults' },
   witnesses: { agreed: 'all servers applied ten commands, and then ran for another second' },
   async run(story) {

@@ -1,5 +1,11 @@
 import type { Intervention, NodeId } from '#harness';
-import { matchReplies, defineScenario, witnessApplied, type RaftStory } from '#kit/lab3';
+import {
+  defineScenario,
+  matchReplies,
+  waitForApply,
+  witnessApplied,
+  type RaftStory,
+} from '#kit/lab3';
 
 const ANSWERS = 8;
 const COMMANDS = 25;
@@ -25,7 +31,7 @@ async function delayBriefly(story: RaftStory, leader: NodeId): Promise<void> {
     await story.propose(leader, command);
     await story.sleep(10);
   }
-  await story.until(() => story.isApplied(commands.at(-1) ?? '', [leader]), 2000);
+  await waitForApply(story, commands.at(-1), [leader]);
   await story.sleep(10);
   story.note('The delayed replies arrive, a heartbeat interval apart.');
   for (const n of [0, 1]) {
@@ -47,7 +53,7 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['few-bytes'],
   // Allows sending each command twice to both followers, plus heartbeats.
-  options: { bytes: 2 * 2 * COMMANDS * (BYTES + 40) + 30_000 },
+  options: { bytes: 2 * 2 * COMMANDS * (BYTES + 40) + 30_000, budgetPeriod: 2000 },
   cases: CASES,
   witnesses: {
     late:
@@ -59,7 +65,7 @@ export default defineScenario({
     const { dice } = story;
     story.startServers(3);
     await story.proposeToLeader();
-    await story.until(() => story.isApplied(1), 1000);
+    await waitForApply(story, 1);
     const leader = (await story.waitForLeader()) ?? '';
     if (story.isCase(CASES.brief)) return delayBriefly(story, leader);
     const follower = dice.pick(story.otherServers(leader));
@@ -71,7 +77,7 @@ export default defineScenario({
       await story.propose(leader, story.nextCommand().padEnd(BYTES, '.'));
       await story.sleep(10);
     }
-    const all = await story.until(() => story.isApplied(1 + COMMANDS), 2000);
+    const all = await waitForApply(story, 1 + COMMANDS);
     story.note('The delayed replies arrive one by one.');
     for (const one of dice.shuffled(held)) {
       one.release();

@@ -1,4 +1,10 @@
-import { startWithPuppets, PuppetLeader, defineScenario, repeatTerm } from '#kit/lab3';
+import {
+  defineScenario,
+  PuppetLeader,
+  repeatTerm,
+  startWithPuppets,
+  waitForApply,
+} from '#kit/lab3';
 
 export default defineScenario({
   steps: ['B3'],
@@ -28,8 +34,7 @@ export default defineScenario({
     await story.sleep(70);
     story.witness('late', accepted === true);
     await leader.append(end, 0, end);
-    await story.until(() => story.isApplied(end), 200);
-    story.witness('all', story.isApplied(end));
+    story.witness('all', await waitForApply(story, end));
     await story.sleep(20);
   },
 });

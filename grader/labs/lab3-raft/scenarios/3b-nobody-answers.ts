@@ -1,4 +1,4 @@
-import { proposeSequentially, defineScenario } from '#kit/lab3';
+import { defineScenario, proposeSequentially, waitForApply } from '#kit/lab3';
 
 const COMMANDS = 40;
 
@@ -11,7 +11,7 @@ export default defineScenario({
   extraRules: ['sends-heartbeats', 'few-messages'],
   // Allows twice the messages that two followers need for 80 commands and 45 heartbeats, and 20
   // rapid retries to a follower that isn't replying.
-  options: { messages: 500, unanswered: 20 },
+  options: { messages: 500, budgetPeriod: 1500, unanswered: 20 },
   witnesses: {
     away: 'a leader applied forty commands and stayed leader while one follower did not reply',
   },
@@ -34,6 +34,7 @@ export default defineScenario({
     story.note('Now commands arrive one at a time, at least one in every heartbeat interval.');
     for (const end = story.now() + 800; story.now() < end; await story.sleep(dice.between(10, 30)))
       await story.propose(leader);
-    story.witness('away', story.isLeader(leader) && story.lastApplied(leader) >= missed + COMMANDS);
+    const isApplied = await waitForApply(story, missed + COMMANDS, [leader]);
+    story.witness('away', isApplied && story.isLeader(leader));
   },
 });

@@ -1,5 +1,5 @@
 import { reliableLink } from '#harness';
-import { defineScenario, reachAgreement } from '#kit/lab3';
+import { defineScenario, reachAgreement, waitForApply } from '#kit/lab3';
 import { beginSlowCalm } from '#kit/wide';
 
 export default defineScenario({
@@ -29,6 +29,6 @@ export default defineScenario({
     const value = story.vary('latency', [28, 26, 32]);
     story.note(`They are back. From now on, a round trip takes ${2 * value} ms.`);
     beginSlowCalm(story, { ...reliableLink, latency: { kind: 'constant', value } });
-    story.witness('caught', await story.until(() => story.isApplied(4, behind), 2000));
+    story.witness('caught', await waitForApply(story, 4, behind));
   },
 });

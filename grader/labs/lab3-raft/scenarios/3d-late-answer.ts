@@ -1,10 +1,21 @@
 import {
-  reachAgreement,
+  defineScenario,
   matchReplies,
   matchRequests,
-  defineScenario,
+  reachAgreement,
   snapshotIndexOnDisk,
+  waitForApply,
+  waitForSnapshot,
+  type AcceptedCommand,
+  type RaftStory,
 } from '#kit/lab3';
+
+/** Waits for one batch, since a slow program would outlast even the slowed election timeout. */
+async function applyBatch(story: RaftStory, leader: string, count: number): Promise<void> {
+  let last: AcceptedCommand | undefined;
+  for (let n = 0; n < count; n++) last = await story.propose(leader);
+  await waitForApply(story, last?.index, [leader]);
+}
 
 export default defineScenario({
   steps: ['D2'],
@@ -28,7 +39,7 @@ export default defineScenario({
     // Keep the follower from timing out: the leader must still be leader when the reply arrives.
     nemesis.beginFault({ kind: 'skew', node: away, rate: 0.15 });
     const cut = nemesis.isolate(away);
-    for (let n = dice.integer(8, 10); n > 0; n--) await reachAgreement(story, 2);
+    await applyBatch(story, leader, dice.integer(8, 10));
 
     story.note(`${away} receives a snapshot. Its reply is delayed, and it hears nothing more.`);
     const answer = nemesis.hold(matchReplies('InstallSnapshot', { from: away }));
@@ -37,7 +48,8 @@ export default defineScenario({
     await story.until(() => answer.count > 0, 1000);
     const given = snapshotIndexOnDisk(story, away);
     const later = (): boolean => snapshotIndexOnDisk(story, leader) > given;
-    for (let n = 0; n < 12 && !later(); n++) await reachAgreement(story, 2);
+    await applyBatch(story, leader, 8);
+    await waitForSnapshot(story, leader, given + 1);
 
     story.note('The leader has trimmed its log again. Now the delayed reply arrives.');
     const stillLeads = story.isLeader(leader) && story.leaderTerm() === term;

@@ -1,4 +1,13 @@
-import { reachAgreement, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
+import {
+  APPLY_TIMEOUT,
+  defineScenario,
+  lastIndexOnDisk,
+  reachAgreement,
+  snapshotIndexOnDisk,
+  waitForApply,
+} from '#kit/lab3';
+
+const MAX_UNAPPLIED = 15;
 
 export default defineScenario({
   steps: ['D1'],
@@ -27,6 +36,9 @@ export default defineScenario({
       const leader = (await story.waitForLeader()) ?? 'n1';
       for (let n = dice.integer(3, 6); n > 0; n--) void story.propose(leader);
       await story.sleep(dice.between(30, 80));
+      // Entries stay in the log until they are applied, so don't run far ahead of a slow program.
+      const due = lastIndexOnDisk(story, leader) - MAX_UNAPPLIED;
+      if (!story.isApplied(due)) await waitForApply(story, due);
     }
     await reachAgreement(story);
     await story.sleep(after + 100);
@@ -34,7 +46,8 @@ export default defineScenario({
     await story.sleep(20);
     const isTaken = (): boolean =>
       ids.every((id) => snapshotIndexOnDisk(story, id) === story.lastApplied(id));
-    if (!isTaken()) await story.until(isTaken, 1000);
+    if (!isTaken())
+      await story.until(isTaken, APPLY_TIMEOUT, 'every server to save its latest snapshot');
     story.witness('twice', isTaken() && story.lastApplied('n1') > 0);
   },
 });

@@ -1,10 +1,11 @@
 import {
   defineScenario,
-  reachAgreement,
   pickMinority,
   proposeBurst,
+  reachAgreement,
   varyAnySize,
   varyNetwork,
+  waitForApply,
 } from '#kit/lab3';
 import { beginSlowCalm } from '#kit/wide';
 
@@ -41,10 +42,9 @@ export default defineScenario({
     beginSlowCalm(story, link);
     const accepted = await story.proposeToLeader(story.nextCommand(), 60_000);
     if (!accepted) return;
-    await story.until(() => story.isApplied(accepted.index), 1600);
+    await waitForApply(story, accepted.index);
     story.note(`${accepted.leader} receives ${backlog} commands at once.`);
     await proposeBurst(story, accepted.leader, backlog);
-    const isDone = (): boolean => story.isApplied(accepted.index + backlog);
-    story.witness('applied', await story.until(isDone, 1600));
+    story.witness('applied', await waitForApply(story, accepted.index + backlog));
   },
 });

@@ -1,5 +1,5 @@
 import { reliableLink } from '#harness';
-import { reachAgreement, defineScenario, snapshotIndexOnDisk } from '#kit/lab3';
+import { APPLY_TIMEOUT, defineScenario, reachAgreement, snapshotIndexOnDisk } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['D1'],
@@ -34,6 +34,10 @@ export default defineScenario({
     for (let n = 0; n < 8; n++) await reachAgreement(story);
     await story.sleep(100);
     const isTrimmed = (): boolean => ids.every((id) => snapshotIndexOnDisk(story, id) >= 30);
-    story.witness('trimmed', isTrimmed() || (await story.until(isTrimmed, 1000)));
+    story.witness(
+      'trimmed',
+      isTrimmed() ||
+        (await story.until(isTrimmed, APPLY_TIMEOUT, 'every server to save a snapshot')),
+    );
   },
 });

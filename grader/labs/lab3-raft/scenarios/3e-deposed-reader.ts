@@ -1,4 +1,4 @@
-import { readFrom, defineScenario } from '#kit/lab3';
+import { defineScenario, readFrom, waitForApply } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E3'],
@@ -18,7 +18,7 @@ export default defineScenario({
     const old = await story.waitForLeader();
     if (old === undefined) return;
     const first = await story.propose(old);
-    await story.until(() => first !== undefined && story.isApplied(first.index, [old]), 1000);
+    await waitForApply(story, first?.index, [old]);
     const term = story.leaderTerm();
     const rest = dice.shuffled(story.otherServers(old));
     const groups = [[old, rest[0] ?? ''], rest.slice(1)] as const;
@@ -26,10 +26,7 @@ export default defineScenario({
     const leader = await story.waitForLeader({ above: term, among: groups[1] });
     if (leader === undefined) return;
     const accepted = await story.propose(leader);
-    await story.until(
-      () => accepted !== undefined && story.isApplied(accepted.index, [leader]),
-      1000,
-    );
+    await waitForApply(story, accepted?.index, [leader]);
     story.witness('behind', !story.isApplied(accepted?.index ?? Infinity, [old]));
     const reads = [readFrom(story, old), readFrom(story, leader)];
     story.witness('answered', await (reads[1] ?? false));
@@ -40,7 +37,7 @@ export default defineScenario({
     void readFrom(story, old);
     await story.healCluster();
     const last = await story.proposeToLeader();
-    await story.until(() => last !== undefined && story.isApplied(last.index), 1000);
+    await waitForApply(story, last?.index);
     if (last) await readFrom(story, last.leader);
     await story.sleep(1000);
   },

@@ -1,11 +1,14 @@
 import {
-  requestChange,
+  APPLY_TIMEOUT,
+  CHANGES_TIMEOUT,
   changeServersTo,
-  RULES_OF_FIXED_CLUSTERS,
-  matchRequests,
   defineScenario,
-  startTraffic,
+  matchRequests,
+  requestChange,
+  RULES_OF_FIXED_CLUSTERS,
   SLOW_NETWORK,
+  startTraffic,
+  waitForApply,
 } from '#kit/lab3';
 import { beginSlowCalm } from '#kit/wide';
 import type { AppendEntriesArgs } from '../../../../labs/lab3-raft/types.ts';
@@ -40,7 +43,7 @@ export default defineScenario({
     const leader = await story.waitForLeader();
     if (leader === undefined) return;
     const first = await story.propose(leader);
-    await story.until(() => first !== undefined && story.isApplied(first.index, [leader]), 1000);
+    await waitForApply(story, first?.index, [leader]);
     const [away = ''] = dice.shuffled(['n1', 'n2', 'n3'].filter((id) => id !== leader));
     // Withhold the configuration entry from two of the four servers, but deliver other requests.
     const hasChange = ({ entries }: AppendEntriesArgs): boolean =>
@@ -52,7 +55,7 @@ export default defineScenario({
     const swapped = all.filter((id) => id !== away);
     await story.appendTo(leader, 'changeServers', swapped);
     await story.appendTo(leader, 'changeServers', all.slice(0, 3));
-    const four = await requestChange(story, leader, all.slice(0, 4));
+    const four = await requestChange(story, leader, all.slice(0, 4), APPLY_TIMEOUT);
     await story.appendTo(leader, 'changeServers', all);
     await story.sleep(dice.between(100, 200));
     story.witness('waits', four !== undefined && !story.isApplied(four.index, [leader]));
@@ -65,10 +68,10 @@ export default defineScenario({
       beginSlowCalm(story, SLOW_NETWORK);
       await story.sleep(300);
     }
-    const five = await changeServersTo(story, all);
+    const five = await changeServersTo(story, all, CHANGES_TIMEOUT);
     load.stop();
     const last = await story.proposeToLeader();
-    await story.until(() => last !== undefined && story.isApplied(last.index), 1000);
+    await waitForApply(story, last?.index);
     story.witness('grown', five && last !== undefined && story.isApplied(last.index, all));
     await story.sleep(1500);
   },

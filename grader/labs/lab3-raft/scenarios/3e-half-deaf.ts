@@ -9,7 +9,7 @@ export default defineScenario({
   shape: 'story',
   extraRules: ['pre-vote-first', 'refuses-while-led', 'pre-vote-changes-nothing', 'few-messages'],
   // Far above the normal heartbeat traffic. Catches a server that retries pre-votes with no delay.
-  options: { messages: 2500 },
+  options: { messages: 2500, budgetPeriod: 15_000 },
   witnesses: {
     deaf: 'a leader stayed leader after a follower had received nothing for over a second',
   },

@@ -1,4 +1,5 @@
 import {
+  CHANGES_TIMEOUT,
   changeServersTo,
   CHASE_CASES,
   chaseCluster,
@@ -54,7 +55,7 @@ export default defineScenario({
     story.witness('leaders', (await chaseCluster(story, { for: BUSY, reign, onCutOff })) >= 2);
     await story.healCluster();
     const servers = dice.shuffled(ids).slice(0, dice.integer(2, 4));
-    story.witness('changed', await changeServersTo(story, servers, 5000));
+    story.witness('changed', await changeServersTo(story, servers, CHANGES_TIMEOUT));
     // If the leader removed itself, let it step down before the final check starts timing.
     await story.sleep(300);
   },

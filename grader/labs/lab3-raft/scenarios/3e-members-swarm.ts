@@ -1,11 +1,14 @@
 import { generateSwarm, type NodeId } from '#harness';
 import {
+  APPLY_TIMEOUT,
+  CHANGES_TIMEOUT,
   changeServersTo,
+  defineScenario,
+  requestChange,
   RULES_OF_FIXED_CLUSTERS,
   RULES_OF_MEMBERSHIP,
   RULES_OF_PRE_VOTES,
-  defineScenario,
-  requestChange,
+  waitForApply,
   waitsForWitnesses,
   type RaftStory,
 } from '#kit/lab3';
@@ -24,7 +27,7 @@ async function removeLeader(story: RaftStory): Promise<void> {
   const leader = (await story.proposeToLeader())?.leader;
   if (leader === undefined) return;
   const rest = story.members().filter((id) => id !== leader);
-  story.witness('left', (await requestChange(story, leader, rest)) !== undefined);
+  story.witness('left', (await requestChange(story, leader, rest, APPLY_TIMEOUT)) !== undefined);
   await story.sleep(800);
 }
 
@@ -71,8 +74,11 @@ export default defineScenario({
     }
     await story.healCluster();
     const last = await story.proposeToLeader();
-    await story.until(() => last !== undefined && story.isApplied(last.index, [last.leader]), 1000);
-    story.witness('settled', await changeServersTo(story, dice.shuffled(ids).slice(0, 4)));
+    await waitForApply(story, last?.index, last && [last.leader]);
+    story.witness(
+      'settled',
+      await changeServersTo(story, dice.shuffled(ids).slice(0, 4), CHANGES_TIMEOUT),
+    );
     await story.sleep(800);
     if (waitsForWitnesses(story) && !story.witnessed.has('left')) await removeLeader(story);
   },

@@ -1,9 +1,10 @@
 import {
-  readFrom,
-  matchRequests,
   defineScenario,
+  matchRequests,
   reachAgreement,
+  readFrom,
   SLOW_NETWORK,
+  waitForApply,
   type RaftStory,
 } from '#kit/lab3';
 import { OVER_256, beginSlowCalm } from '#kit/wide';
@@ -38,14 +39,14 @@ export default defineScenario({
     const old = await story.waitForLeader();
     if (old === undefined) return;
     const first = await story.propose(old);
-    await story.until(() => first !== undefined && story.isApplied(first.index), 1000);
+    await waitForApply(story, first?.index);
     const term = story.leaderTerm();
     // The followers receive the next entry, but never learn that it is committed.
     const where = ({ leaderCommit }: { leaderCommit: number }): boolean =>
       leaderCommit > (first?.index ?? 0);
     nemesis.drop(matchRequests('AppendEntries', { from: old, where }));
     const second = await story.propose(old);
-    await story.until(() => second !== undefined && story.isApplied(second.index, [old]), 1000);
+    await waitForApply(story, second?.index, [old]);
     story.crash(old);
     const leader = await story.waitForLeader({ above: term });
     if (leader === undefined) return;
@@ -54,7 +55,7 @@ export default defineScenario({
     await story.sleep(dice.between(0, 300));
     await story.healCluster();
     const last = await story.proposeToLeader();
-    await story.until(() => last !== undefined && story.isApplied(last.index), 1000);
+    await waitForApply(story, last?.index);
     if (last) await readFrom(story, last.leader);
     story.note("Another read begins while the followers lack the leader's last entry.");
     if (last && (await story.propose(last.leader))) void readFrom(story, last.leader);

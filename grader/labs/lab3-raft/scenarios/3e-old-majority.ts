@@ -1,4 +1,11 @@
-import { changeServersTo, RULES_OF_FIXED_CLUSTERS, readFrom, defineScenario } from '#kit/lab3';
+import {
+  CHANGES_TIMEOUT,
+  changeServersTo,
+  defineScenario,
+  readFrom,
+  RULES_OF_FIXED_CLUSTERS,
+  waitForApply,
+} from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E4'],
@@ -18,10 +25,10 @@ export default defineScenario({
     const { dice, nemesis } = story;
     const all = story.startServers(5, { members: 3 });
     const first = ['n1', 'n2', 'n3'];
-    const five = await changeServersTo(story, all);
+    const five = await changeServersTo(story, all, CHANGES_TIMEOUT);
     const leader = await story.waitForLeader();
     const last = await story.proposeToLeader();
-    await story.until(() => last !== undefined && story.isApplied(last.index), 1000);
+    await waitForApply(story, last?.index);
     if (leader === undefined || !five) return;
     // Unless the leader is a new member, it and `other` are a majority of the original three.
     const other = dice.pick(first.filter((id) => id !== leader));
@@ -30,7 +37,7 @@ export default defineScenario({
     const above = story.leaderTerm();
     const next = await story.waitForLeader({ above, among: rest, within: 3000 });
     const newer = next === undefined ? undefined : await story.propose(next);
-    await story.until(() => newer !== undefined && story.isAppliedBy(newer.index, 3), 1000);
+    await waitForApply(story, newer?.index, rest);
     story.witness('moved', newer !== undefined && story.isAppliedBy(newer.index, 3));
     await readFrom(story, leader);
   },

@@ -1,4 +1,4 @@
-import { defineScenario, reachAgreement, readFrom } from '#kit/lab3';
+import { defineScenario, reachAgreement, readFrom, waitForApply } from '#kit/lab3';
 
 const CASES = {
   later: { seeds: [4], every: 10, name: 'the old replies arrive 60 ms into the second read' },
@@ -34,10 +34,7 @@ export default defineScenario({
     for (const clock of fast) clock.end();
     if (next === undefined) return;
     const newer = await story.propose(next);
-    const isCommitted = await story.until(
-      () => !!newer && story.isApplied(newer.index, [next]),
-      500,
-    );
+    const isCommitted = await waitForApply(story, newer?.index, [next]);
     void readFrom(story, old);
     // Long enough for the second read to start, but not for the first to time out.
     await story.sleep(story.isCase(CASES.later) ? 60 : 5);

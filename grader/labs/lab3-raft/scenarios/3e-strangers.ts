@@ -1,8 +1,10 @@
 import {
+  CHANGES_TIMEOUT,
   changeServersTo,
   defineScenario,
   RULES_OF_FIXED_CLUSTERS,
   RULES_OF_MEMBERSHIP,
+  waitForApply,
 } from '#kit/lab3';
 
 export default defineScenario({
@@ -25,15 +27,15 @@ export default defineScenario({
     if (leader === undefined) return;
     const [away = '', other = ''] = dice.shuffled(all.slice(0, 3).filter((id) => id !== leader));
     nemesis.isolate(away);
-    if (!(await changeServersTo(story, all))) return;
+    if (!(await changeServersTo(story, all, CHANGES_TIMEOUT))) return;
     const last = await story.proposeToLeader();
     const newcomers = all.slice(3);
-    await story.until(() => last !== undefined && story.isApplied(last.index, newcomers), 1000);
+    await waitForApply(story, last?.index, newcomers);
     story.note(`${leader} and ${other} stay down. Only a new member can win, with ${away}'s vote.`);
     for (const node of [leader, other]) story.world.beginFault({ kind: 'crash', node });
     nemesis.endAllFaults();
     story.witness('led', (await story.waitForLeader({ among: newcomers })) !== undefined);
     const next = await story.proposeToLeader();
-    await story.until(() => next !== undefined && story.isApplied(next.index), 2000);
+    await waitForApply(story, next?.index);
   },
 });

@@ -1,4 +1,11 @@
-import { requestChange, RULES_OF_FIXED_CLUSTERS, defineScenario, withholdNoOp } from '#kit/lab3';
+import {
+  APPLY_TIMEOUT,
+  defineScenario,
+  requestChange,
+  RULES_OF_FIXED_CLUSTERS,
+  waitForApply,
+  withholdNoOp,
+} from '#kit/lab3';
 
 export default defineScenario({
   steps: ['E4'],
@@ -21,14 +28,14 @@ export default defineScenario({
     const first = await story.waitForLeader();
     if (first === undefined) return;
     const entry = await story.propose(first);
-    await story.until(() => entry !== undefined && story.isApplied(entry.index, [first]), 1000);
+    await waitForApply(story, entry?.index, [first]);
     const rest = story.otherServers(first, 'n5');
     // The first leader adds n5, and only n5 receives the change.
     const cut = nemesis.beginFault({ kind: 'halves', groups: [[first, 'n5'], rest] });
     // Read the term now: the others may elect a leader before `first` accepts the change.
     const above = story.leaderTerm();
     const noOps = rest.map((id) => withholdNoOp(story, id));
-    const added = await requestChange(story, first, all);
+    const added = await requestChange(story, first, all, APPLY_TIMEOUT);
     await story.sleep(60);
     // A second leader is elected under the old configuration, and is asked to remove the first.
     const second = await story.waitForLeader({ above, among: rest });

@@ -18,7 +18,8 @@ export async function reachAgreement(
     const accepted = await story.proposeToLeader(story.nextCommand(), end - story.now());
     if (!accepted) return undefined;
     const agreed = (): boolean => story.isAppliedBy(accepted.command, count);
-    if (await story.until(agreed, Math.min(RETRY_AFTER, end - story.now()))) return accepted;
+    const what = `${count} servers to apply its latest command`;
+    if (await story.until(agreed, Math.min(RETRY_AFTER, end - story.now()), what)) return accepted;
   }
   return undefined;
 }

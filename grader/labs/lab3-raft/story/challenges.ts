@@ -3,6 +3,10 @@ import type { Millis, NodeId } from '#harness';
 import type { Application } from '../../../../labs/lab3-raft/node.ts';
 import type { Proposed } from '../../../../labs/lab3-raft/types.ts';
 import type { RaftStory } from './raft-story.ts';
+import { APPLY_TIMEOUT } from './waits.ts';
+
+/** Long enough for `changeServersTo` to commit an entry and then make five changes. */
+export const CHANGES_TIMEOUT: Millis = 6 * APPLY_TIMEOUT;
 
 /** Asks `from` to transfer leadership to `to`, without waiting for the result. */
 export function transferLeadership({ world }: RaftStory, from: NodeId, to: NodeId): void {
@@ -89,7 +93,11 @@ export async function changeServersTo(
     const entry = needsEntry ? await story.propose(leader) : accepted;
     if (!entry) continue;
     termWithEntry = entry.term;
-    await story.until(() => story.isApplied(entry.index, [leader]), 300);
+    await story.until(
+      () => story.isApplied(entry.index, [leader]),
+      300,
+      `${leader} to apply an entry`,
+    );
   }
   return false;
 }

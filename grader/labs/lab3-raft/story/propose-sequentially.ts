@@ -1,8 +1,5 @@
-import type { Millis } from '#harness';
 import type { RaftStory } from './raft-story.ts';
-
-/** Longer than the rules' deadline for applying a command, so that a rule fails first. */
-const APPLY_TIMEOUT: Millis = 1600;
+import { waitForApply } from './waits.ts';
 
 /**
  * Proposes `count` commands, waiting for all running servers to apply each one before the next.
@@ -16,7 +13,7 @@ export async function proposeSequentially(
   for (let n = 0; n < count; n++) {
     const accepted = await story.proposeToLeader(story.nextCommand().padEnd(bytes, '.'), 1000);
     if (!accepted) return false;
-    if (!(await story.until(() => story.isApplied(accepted.command), APPLY_TIMEOUT))) return false;
+    if (!(await waitForApply(story, accepted.command))) return false;
   }
   return true;
 }

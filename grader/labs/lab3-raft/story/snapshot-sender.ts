@@ -12,8 +12,8 @@ import type {
   InstallSnapshotReply,
   Snapshot,
 } from '../../../../labs/lab3-raft/types.ts';
-import { snapshotIndexOnDisk } from './disks.ts';
 import type { RaftStory } from './raft-story.ts';
+import { keepLeading, waitForApply, waitForSnapshot } from './waits.ts';
 
 const LEADER = 'n3';
 const TERM = 1;
@@ -60,13 +60,35 @@ export class SnapshotSender {
     return this.#story.puppet(LEADER).appendEntries(to, this.#appendArgs(prev, last, commit));
   }
 
-  /** Gets a real snapshot from the program: n2 applies the log up to `index`, then takes one. */
-  async takeSnapshotAt(index: Index): Promise<Snapshot | undefined> {
+  /** Waits as long as step B3 allows for a follower to apply `index`. Returns false on timeout. */
+  waitForApply(follower: NodeId, index: Index): Promise<boolean> {
+    return this.keepLeading(waitForApply(this.#story, index, [follower]));
+  }
+
+  /**
+   * Sends heartbeats to `followers` until `waiting` resolves. They announce no commit, so they
+   * don't help a follower that failed to act on an earlier message.
+   */
+  keepLeading(
+    waiting: Promise<boolean>,
+    followers: readonly NodeId[] = this.#story.serverIds,
+  ): Promise<boolean> {
+    const last = this.#entries.length;
+    return keepLeading(this.#story, waiting, () => {
+      for (const id of followers) void this.append(id, last, last, 0);
+    });
+  }
+
+  /**
+   * Gets a real snapshot from the program: n2 applies the log up to `index`, then takes one.
+   * @param followers the servers that get heartbeats in the meantime; by default, both
+   */
+  async takeSnapshotAt(index: Index, followers?: readonly NodeId[]): Promise<Snapshot | undefined> {
     await this.append('n2', 0, this.#entries.length, 0);
     await this.append('n2', this.#entries.length, this.#entries.length, index);
-    await this.#story.until(() => this.#story.lastApplied('n2') === index, 200);
+    await this.keepLeading(waitForApply(this.#story, index, ['n2']), followers);
     await this.#story.takeSnapshot('n2');
-    await this.#story.until(() => snapshotIndexOnDisk(this.#story, 'n2') === index, 200);
+    await this.keepLeading(waitForSnapshot(this.#story, 'n2', index), followers);
     const cell = this.#story.world.cellsOnDisk('n2')['snapshot'] as Snapshot | undefined;
     return cell?.lastIncludedIndex === index ? cell : undefined;
   }

@@ -1,3 +1,4 @@
+import { waitForApply } from '#kit/lab3';
 import { defineScenario, pickOperation } from '#kit/lab4';
 
 export default defineScenario({
@@ -15,7 +16,7 @@ export default defineScenario({
     if (!(await story.makeLeader('n1'))) return;
     await story.askPut('c1', 'n1');
     // Once n2 has applied an entry, it knows who the leader is.
-    await story.until(() => story.lastApplied('n2') > 0, 1000);
+    await waitForApply(story, 1, ['n2']);
     const answers = { from: 'n1', to: 'n2', kind: 'rpc-reply', method: 'ClientRequest' } as const;
     const slow = nemesis.delay({ ...answers, times: 1 }, 300);
     const first = story.askGet('c1', 'n2');

@@ -20,7 +20,7 @@ export default defineScenario({
     const lostReplies = nemesis.drop(matchReplies('AppendEntries', { to: 'n1' }));
     const waiting = story.ask('c1', 'n1', pickOperation(story, first), 4000);
     const isCopied = (): boolean => ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before);
-    if (!(await story.until(isCopied, 1000))) return;
+    if (!(await story.waitForProgress(isCopied))) return;
     const term = story.leaderTerm();
     let hasCampaigned = false;
     story.on('send', ({ node, message }) => {

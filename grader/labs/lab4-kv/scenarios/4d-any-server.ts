@@ -1,4 +1,4 @@
-import { matchRequests } from '#kit/lab3';
+import { matchRequests, waitForApply } from '#kit/lab3';
 import { defineScenario, type KvStory } from '#kit/lab4';
 import { OVER_256, repeatInBatches } from '#kit/wide';
 
@@ -24,7 +24,7 @@ export default defineScenario({
     story.startClients(['c1', 'c2']);
     if (!(await story.makeLeader('n1'))) return;
     await story.askPut('c1', 'n1');
-    await story.until(() => story.isApplied(story.lastApplied('n1')), 1000);
+    await waitForApply(story, story.lastApplied('n1'));
     // n5 asks n1 for a read index now, but gets the reply only after the next write.
     const replies = nemesis.hold({ from: 'n1', to: 'n5', kind: 'rpc-reply' });
     const earlier = story.askGet('c2', 'n5');

@@ -1,4 +1,5 @@
 import type { NodeId } from '#harness';
+import { waitForApply } from '#kit/lab3';
 import {
   CROWD,
   defineScenario,
@@ -34,7 +35,7 @@ export default defineScenario({
     // Vary the number of writes before n3 is partitioned, so that its last index has one or two
     // digits and it may or may not have a snapshot. c3 makes no calls yet.
     for (let i = dice.pick([3, 6, 35]); i > 0; i--) await write(dice.pick(['c1', 'c2']));
-    await story.until(() => story.isApplied(story.lastApplied('n1')), 1000);
+    await waitForApply(story, story.lastApplied('n1'));
     nemesis.beginFault({ kind: 'halves', groups: [['n3'], ['n1', 'n2']] });
     if (dice.chance(0.3)) {
       story.crash('n3');

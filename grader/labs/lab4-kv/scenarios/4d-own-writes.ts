@@ -1,4 +1,5 @@
 import type { NodeId } from '#harness';
+import { waitForApply } from '#kit/lab3';
 import { defineScenario, matchClientRequests, type KvStory, type StoryCall } from '#kit/lab4';
 
 /** Long enough to ask each server, even for a clerk that waits 2 seconds for each reply. */
@@ -32,7 +33,7 @@ export default defineScenario({
     const others = ['n1', 'n2'] as const;
     const catchUp = async (): Promise<void> => {
       await story.put('c2');
-      await story.until(() => story.isApplied(story.lastApplied('n1')), 1000);
+      await waitForApply(story, story.lastApplied('n1'));
     };
 
     const hasNewClerk = story.isCase(CASES.newClerk);
