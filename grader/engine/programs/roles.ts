@@ -1,4 +1,4 @@
-/** Reads `roles.json`, which declares the special programs in `variants/`. */
+/** Reads `roles.json`, which declares the special programs in `variants/` or `alternates/`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';

@@ -1,6 +1,6 @@
 /**
- * A correct program that is as slow as the contract allows. Even without faults, a call takes three
- * seconds.
+ * A correct program that retries as rarely as the contract allows, with a slow server. Even without
+ * faults, a call takes three seconds.
  */
 import type { Millis } from '#harness';
 import { startWith } from '../../../../../labs/lab1-rpc/node.ts';

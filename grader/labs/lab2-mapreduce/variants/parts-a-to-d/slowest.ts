@@ -1,4 +1,4 @@
-/** A correct program that is as slow as the contract allows. */
+/** A correct program that is late to assign tasks, start backups, give up on workers and save. */
 import type { Millis, NodeId } from '#harness';
 import { startWith } from '../../../../../labs/lab2-mapreduce/node.ts';
 import { SILENCE } from '../../../../../labs/lab2-mapreduce/types.ts';

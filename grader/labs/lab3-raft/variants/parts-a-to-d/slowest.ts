@@ -52,8 +52,9 @@ class LazyLeadership extends MembershipLeadership {
 }
 
 /**
- * As slow as the contract allows. The election timeout is up to 1 s, and the server only checks it
- * and applies committed entries once per tick.
+ * Elects and replicates as slowly as the contract allows: its election timeout is up to 1 s. It
+ * applies entries within one tick, so that Labs 4 and 5 can meet their latency limits on it. For
+ * programs that are slow to commit and apply, see `paced.ts`.
  */
 class SlowestServer extends MembershipServer {
   protected override resetElectionTimer(): void {

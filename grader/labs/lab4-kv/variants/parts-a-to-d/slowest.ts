@@ -1,4 +1,7 @@
-/** A store that is as slow and lazy as the contract allows, on the reference Raft. */
+/**
+ * A store that delays batches, reads and snapshots until close to their limits, on the reference
+ * Raft. For stores that poll, see `paced.ts`.
+ */
 import type { Millis, Plain } from '#harness';
 import type { Index } from '#lab3';
 import { startWith } from '../../../../../labs/lab4-kv/node.ts';

@@ -1,5 +1,5 @@
 /**
- * As slow and lazy as the contract permits. Controllers start late, back off, move one shard at a
+ * A slow but correct program. Controllers start late, back off, move one shard at a
  * time, and wait 1.5 seconds before each delete. Clerks wait before they read the map again.
  */
 import type { Millis } from '#harness';

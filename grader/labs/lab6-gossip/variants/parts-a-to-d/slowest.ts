@@ -1,5 +1,5 @@
 /**
- * A correct program that is as slow as the contract allows. With up to five replicas, writes spread
+ * A correct program that is close to the time limits. With up to five replicas, writes spread
  * only by anti-entropy, which runs just often enough to cross a chain of replicas in 30 s. With
  * more replicas, delays are close to part D's limits. A session that switches replicas is refused
  * until its previous replica has begun another anti-entropy round.

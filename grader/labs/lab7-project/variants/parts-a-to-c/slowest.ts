@@ -1,5 +1,5 @@
 /**
- * A correct program that is as slow as the contract allows. A call waits 4 s before it begins,
+ * A correct program that answers as late as the contract allows. A call waits 4 s before it begins,
  * waits 4 s between retries of a quorum request (40 s on a slow clock), and holds its answer until
  * 9.9 s have passed. Paxos decisions aren't announced to the other servers.
  */

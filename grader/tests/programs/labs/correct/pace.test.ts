@@ -1,0 +1,77 @@
+/**
+ * Grades the solutions of Labs 3 and 4 with their jobs moved to loops that poll. `.ci/all` sets
+ * PACE_SALT, which picks the periods and the seeds. The gate has fixed periods, as variants.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import { createDice } from '#harness';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { finishGrade, grade } from '../../../../engine/grade.ts';
+import { addCourseFolder } from '../../../../engine/loader/program-folder.ts';
+import { findLab } from '../../../../labs/run-scenario.ts';
+import { openKeepingHost } from '../../../support/open-one-host.ts';
+import { createTestFolder } from '../../../support/temp-folder.ts';
+import { isTested } from '../../../support/tested-labs.ts';
+import { describeFailure } from '../describe-failure.ts';
+
+const SALT = process.env.PACE_SALT || 'pace';
+const dice = createDice(SALT, 'periods');
+/** Picks a period from the upper part of a job's range, where a short wait would show. */
+const upTo = (longest) => dice.integer(Math.ceil(longest / 4), longest);
+
+/** Step B3 allows the loops that commit and apply this much time together. */
+const MAX_POLLING = 500;
+const commit = dice.integer(1, MAX_POLLING - 1);
+
+const PACES = {
+  lab3: [
+    { apply: upTo(MAX_POLLING) },
+    { commit: upTo(MAX_POLLING) },
+    { commit, apply: MAX_POLLING - commit, send: upTo(50) },
+    { election: upTo(100), votes: upTo(30), transfer: upTo(50), read: upTo(100) },
+  ],
+  lab4: [
+    { propose: upTo(85), term: upTo(1900), applied: upTo(1000) },
+    { result: upTo(85), snapshot: upTo(100), read: upTo(500), retry: upTo(500) },
+  ],
+};
+
+function writeProgram(lab, pace): string {
+  const folder = createTestFolder('paced-');
+  addCourseFolder(folder);
+  const entry = path.join(folder, 'paced.ts');
+  fs.writeFileSync(
+    entry,
+    `import { startWithPace } from '#course/grader/labs/${lab.folder}/variants/paced.ts';\n` +
+      `export const start = startWithPace(${JSON.stringify(pace)});\n`,
+  );
+  return entry;
+}
+
+describe.each(Object.keys(PACES).filter((id) => isTested(id)))('%s', (id) => {
+  const lab = findLab(id);
+  let pool;
+  beforeAll(async () => void (pool = await openKeepingHost(lab)));
+  afterAll(() => pool.workers.end());
+
+  test.each(PACES[id])(`full marks with the salt ${SALT} and the periods %j`, async (pace) => {
+    const options = { target: { lab }, entry: writeProgram(lab, pace), salt: SALT, seeds: 4 };
+    const { rows } = await finishGrade(
+      grade({ ...options, base: id === 'lab4' ? 'solution' : undefined }, pool),
+    );
+    expect(rows).toHaveLength(pool.suite.length);
+    expect(rows.flatMap(describeFailure)).toEqual([]);
+  });
+
+  if (id !== 'lab3') return;
+
+  test.each([
+    ['3b-agreement', /later n\d has applied only .* the limit is 1500 ms\./],
+    ['3b-late-commit', /later it has applied only .* the limit is 1500 ms\./],
+    ['3d-in-order', /the limit is 1500 ms, extended to [\d.]+ ms for a slow clock/],
+  ])('%s names the limit that a slower program misses', async (only, text) => {
+    const entry = writeProgram(lab, { apply: 4000 });
+    const { rows } = await finishGrade(grade({ target: { lab }, entry, only }, pool));
+    expect(rows[0].failure.violation.text).toMatch(text);
+  });
+});
