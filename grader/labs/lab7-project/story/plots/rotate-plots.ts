@@ -48,6 +48,14 @@ const PLOTS = {
   outlastOutage: ['a call is blocked for a minute or more', late.outlastOutage],
   dieWithOpenCalls: ['a server dies during several writes', absences.dieWithOpenCalls],
   callBothSides: ['both sides of a partition are called', absences.callBothSides],
+  repeatRepliesToOldLeader: [
+    'both sides of a partition are called, and old messages may arrive again',
+    varyPlot(
+      absences.callBothSides,
+      absences.repeatRepliesToOldLeader,
+      ({ workload }) => workload === 'store',
+    ),
+  ],
   writeOnBothSides: [
     'writes compete across a partition',
     varyPlot(
