@@ -8,6 +8,7 @@ import { createDice } from '#harness';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { finishGrade, grade } from '../../../../engine/grade.ts';
 import { addCourseFolder } from '../../../../engine/loader/program-folder.ts';
+import { MAX_POLLING_TIME } from '../../../../labs/lab3-raft/rules/wire/wire.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
@@ -19,15 +20,13 @@ const dice = createDice(SALT, 'periods');
 /** Picks a period from the upper part of a job's range, where a short wait would show. */
 const upTo = (longest) => dice.integer(Math.ceil(longest / 4), longest);
 
-/** Step B3 allows the loops that commit and apply this much time together. */
-const MAX_POLLING = 500;
-const commit = dice.integer(1, MAX_POLLING - 1);
+const commit = dice.integer(1, MAX_POLLING_TIME - 1);
 
 const PACES = {
   lab3: [
-    { apply: upTo(MAX_POLLING) },
-    { commit: upTo(MAX_POLLING) },
-    { commit, apply: MAX_POLLING - commit, send: upTo(50) },
+    { apply: upTo(MAX_POLLING_TIME) },
+    { commit: upTo(MAX_POLLING_TIME) },
+    { commit, apply: MAX_POLLING_TIME - commit, send: upTo(50) },
     { election: upTo(100), votes: upTo(30), transfer: upTo(50), read: upTo(100) },
   ],
   lab4: [
