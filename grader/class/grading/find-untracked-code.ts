@@ -13,6 +13,7 @@ import { useOriginals } from '../../engine/loader/use-originals.mjs';
 import { gradingFolder, packageFolder, ROOT } from '../../engine/paths.ts';
 import { isCourseSource } from '../../engine/suites/course-imports.ts';
 import type { CustomSuite } from '../../engine/suites/custom-suite.ts';
+import { isImportUsed } from '../../engine/suites/is-import-used.ts';
 import { listOutsideGlobals } from '../../engine/suites/list-outside-globals.ts';
 import { readCourseImports } from '../../engine/suites/read-course-imports.ts';
 import { readSuiteFiles } from '../../engine/suites/suite-files.ts';
@@ -95,17 +96,20 @@ function findOutsideUse(
   { imports }: Metafile['inputs'][string],
   { hashed, inSuite }: Coverage,
 ): string | undefined {
-  // esbuild lists its own helpers under names such as `<runtime>`.
-  const untracked = imports.find(({ path: target, external }) =>
-    external ? !SAFE_IMPORT.test(target) && !target.startsWith('<') : !hashed.has(toFile(target)),
-  );
+  const source = isCode(file) && fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : undefined;
+  const untracked = imports.find(({ path: target, external }) => {
+    if (!external) return !hashed.has(toFile(target));
+    if (SAFE_IMPORT.test(target)) return false;
+    // esbuild also calls its own helpers external, and the unused imports that it has dropped.
+    return target.includes('*') || isImportUsed(file, source ?? '', target);
+  });
   if (untracked) return untracked.original ?? untracked.path;
-  if (!isCode(file) || !fs.existsSync(file)) return undefined;
+  if (source === undefined) return undefined;
 
   // A suite's version includes the environment variables that its own files read.
   const hashesEnv = inSuite.has(file) && !file.split(path.sep).includes('node_modules');
-  return listOutsideGlobals(file, fs.readFileSync(file, 'utf8')).find(
-    (name) => !SAFE_GLOBAL.test(name) && !(hashesEnv && name === 'process.env'),
+  return listOutsideGlobals(file, source).find(
+    (name) => !SAFE_GLOBAL.test(name) && !(hashesEnv && name.startsWith('process.env')),
   );
 }
 

@@ -10,15 +10,15 @@ const DEFINE = Object.fromEntries(
   ),
 );
 
-/** Lists a module's uses of the globals that reach outside, such as `fetch` or `process.env`. */
+const USE = /OUTSIDE\$(fetch|process(?:\??\.(?:env\.\w+|\w+))?)/g;
+
+/** Lists a module's uses of the globals that reach outside, such as `fetch` or `process.env.CI`. */
 export function listOutsideGlobals(file: string, source: string): string[] {
   if (!NAMES.some((name) => source.includes(name))) return [];
   const loader = /\.[cm]?ts$/.test(file) ? 'ts' : 'tsx';
   try {
     const { code } = transformSync(source, { loader, define: DEFINE, logLevel: 'silent' });
-    return [...code.matchAll(/OUTSIDE\$(fetch|process(?:\??\.\w+)?)/g)].map(([, name = '']) =>
-      name.replace('?', ''),
-    );
+    return [...code.matchAll(USE)].map(([, name = '']) => name.replace('?', ''));
   } catch {
     // Code that doesn't parse might use any of them.
     return NAMES.filter((name) => source.includes(name));

@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { findUntrackedCode } from '../../../class/grading/find-untracked-code.ts';
 import type { CustomSuite } from '../../../engine/suites/custom-suite.ts';
+import { scanForInputs } from '../../../engine/suites/outside-inputs.ts';
 import { LABS } from '../../../labs/index.ts';
 import { createTestFolder, writeFiles } from '../../support/temp-folder.ts';
 
@@ -20,10 +21,12 @@ test.each([
   ],
   ["export * from 'node:sqlite';", 'node:sqlite'],
   ["const fs = require('fs');", 'fs'],
+  ['const fs = require(`fs`);', 'fs'],
   ["import { env } from 'node:process'; use(env);", 'node:process'],
   ['const { env } = process;', 'process'],
   ['const { env } = globalThis.process;', 'process'],
   ["process?.getBuiltinModule('fs');", 'process.getBuiltinModule'],
+  ['await import(`./${name}.json`);', './**/*.json'],
   ['await import(name);', COMPUTED],
   ['require(name);', COMPUTED],
   ["fetch('x').then(use);", 'fetch'],
@@ -38,6 +41,8 @@ test.each([
   "import '#kit/lab'; import '#kit/suite'; import '#kit/wide'; import '#kit/mutant';",
   "import '#kit/lab1'; import '#kit/lab3'; import '#kit/lab5';",
   "import type { Stats } from 'node:fs';",
+  "import { type Stats } from 'node:fs'; import os from 'node:os';",
+  "import { type NodeId } from '#harness'; import { unused } from './helper.ts';",
   "// import fs from 'node:fs';",
   "log('Never use process.env, or import(name).');",
   'class Worker { fetch(map) { return this.fetch(map); } }',
@@ -49,11 +54,29 @@ test.each([
   expect(await searchSuite({ 'lab.ts': code })).toBeUndefined();
 });
 
+test.each([
+  'process?.env.HARD',
+  'globalThis.process?.env.HARD',
+  'process!.env.HARD',
+  '(process as any).env.HARD',
+  'process\n  .env.HARD',
+  "process?.env['HARD']",
+])('%s is an input of the suite', (code) => {
+  vi.stubEnv('HARD', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(scanForInputs('helper.ts', `use(${code});`)).toMatchObject([{ isUntracked: true }]);
+});
+
+test.each(["import type { Stats } from 'node:fs';", "import fs from 'node:fs';"])(
+  "%s alone isn't an input of the suite",
+  (code) => expect(scanForInputs('helper.ts', code)).toEqual([]),
+);
+
 test("a suite's version covers its packages, but not the variables that they read", async () => {
   const file = 'node_modules/sum/index.js';
   const search = (code: string) => searchSuite({ 'lab.ts': "import 'sum';", [file]: code });
   expect(await search('')).toBeUndefined();
-  expect(await search('process.env.SEEDS;')).toEqual({ file, name: 'process.env' });
+  expect(await search('process.env.SEEDS;')).toEqual({ file, name: 'process.env.SEEDS' });
 });
 
 test("the course's own labs can be graded on a queue, and keep their grades", async () => {

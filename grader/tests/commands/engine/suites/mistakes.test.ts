@@ -174,7 +174,7 @@ test.each([
   ['a.ts', "const fs = await import('fs/promises');", 'fs/promises', true],
   ['lab.ts', 'const isLate = new Date() > due;', 'new Date', true],
   ['a.ts', "f('http://a', globalThis.crypto.randomUUID());", 'crypto.randomUUID', false],
-  ['a.ts', 'import { randomInt } from "node:crypto";', 'node:crypto', false],
+  ['a.ts', 'import { randomInt } from "node:crypto"; randomInt(2);', 'node:crypto', false],
   ['node_modules/a/a.js', 'process.env.PATH', 'process.env.PATH', false],
 ])('%s has an outside input in: %s', (file, code, name, isUntracked) => {
   const source = `/* Don't use\r\nprocess.env. */ n = Math.min(1); // Math.random()\r\n${code}`;
