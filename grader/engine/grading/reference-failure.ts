@@ -47,8 +47,8 @@ export function addReferenceFailure(
 
   const earlier = formatLabNames(lower);
   const text =
-    `On the reference ${earlier}, this scenario fails in a different way: ${summary}. ` +
-    `Your ${earlier} may be hiding a bug in your ${formatLabNames([lab])}.`;
+    `Your ${formatLabNames([lab])} also fails this scenario on the reference ${earlier}, ` +
+    `in a different way: ${summary}.`;
   const command = escapeControlChars(`npm run grade ${row.id} -- ${flags.join(' ')}`);
   const { verdict } = onReference;
   const homeReplay = onReference.failure?.homeReplay;

@@ -124,7 +124,7 @@ test.each([
   const graded = await gradeWith({ ...submit(store(raftBug, storeBug)), ...WRITES });
   expect(graded.rows).toMatchObject([{ score: 0 }]);
   expect(graded.rows[0].base).toBeUndefined();
-  expect(blame(graded).text).toMatch(/^On the reference Lab 3, this scenario fails in a different/);
+  expect(blame(graded).text).toMatch(/^Your Lab 4 also fails this scenario on the reference Lab 3/);
   expect(blame(graded).text).toMatch(summary);
   expect(blame(graded).command).toMatch(
     /^npm run grade 4a-first-writes -- --entry \S+ --base solution$/,
@@ -142,7 +142,7 @@ test("a store that fails on the reference isn't cleared by a violated rule of Ra
   const labs = store('needless truncation', 'no giving up');
   const graded = await gradeWith({ ...submit(labs), ...ONE, only: '4a-nobody-waits' });
   expect(graded.rows[0].failure.violation.rule).toMatch(/^raft\//);
-  expect(blame(graded)).toMatchObject({ text: expect.stringMatching(/may be hiding a bug/) });
+  expect(blame(graded)).toMatchObject({ text: expect.stringMatching(/also fails this scenario/) });
 
   // A replay has no run on the reference to compare with.
   const { onReference: _, ...failure } = graded.rows[0].failure;
@@ -160,7 +160,7 @@ test("the reference's failure reveals no salt, folder or hidden scenario", async
   expect(JSON.stringify(createReport(graded))).not.toContain('pepper');
   expect(readCommand(hide('everything', '--suites mine'))).toMatch(/solution --suites mine$/);
   expect(readCommand(hide('everything'))).toBeUndefined();
-  expect(JSON.stringify(hide('claim'))).not.toContain('On the reference');
+  expect(JSON.stringify(hide('claim'))).not.toContain('also fails this scenario');
 });
 
 test("a Raft that doesn't build is replaced, but an error in the store stays one", async () => {
