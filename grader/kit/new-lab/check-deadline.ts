@@ -152,6 +152,7 @@ export function checkDeadline(limit: Millis, options: DeadlineOptions = {}): Lab
     question: 'What is this call waiting for? If a message was lost, which line retries, and when?',
     judgesSpeed: true,
     ...text,
+    ...(methods && { methods }),
     deadline: limit,
     watch: (context) => new DeadlineMonitor(context, limit, options),
   };

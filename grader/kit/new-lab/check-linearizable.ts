@@ -71,11 +71,6 @@ function watchCalls(context: RuleContext, specification: Specification): Monitor
     if (calls.length > SHORT_HISTORY) checkedLengths.set(calls[0], calls.length);
     const verdict = specification.check(calls);
     if (verdict.status === 'no') reportViolation(context, specification, calls, verdict);
-    if (verdict.status === 'unknown')
-      throw new Error(
-        `checkLinearizable gave up on ${calls.length} calls. Make fewer calls at once, or split ` +
-          'the history with keyOf',
-      );
   }
 
   return {
@@ -106,14 +101,14 @@ export function checkLinearizable<State extends Plain>(
 ): LabRule {
   if (model?.initial === undefined || typeof model.step !== 'function')
     throw new TypeError('checkLinearizable needs a model: { initial, step(state, call, result) }');
-  const { methods: _methods, keyOf: _keyOf, isUnknown: _isUnknown, ...text } = options;
-  const specification = new Specification(model, options);
+  const { id = 'linearizable', keyOf: _keyOf, isUnknown: _isUnknown, ...fields } = options;
+  const specification = new Specification(id, model, options);
   return {
-    id: 'linearizable',
+    id,
     sentence: 'Calls appear to execute one at a time, consistent with real-time order.',
     note: '17-consistency#linearizability',
     question: 'Which node determined the last result, and what did it know about the other calls?',
-    ...text,
+    ...fields,
     specification,
     watch: (context) => watchCalls(context, specification),
   };

@@ -64,7 +64,7 @@ const keepPreconditions =
 
 const RULE_FIELDS = `id sentence from note question cites withoutCrash watch specification deadline
   onRequest isEfficiencyRule needsFinalCheck explainsVacuous needsWholeRun needsAllCalls judgesSpeed
-  isRootCause`.split(/\s+/);
+  isRootCause methods`.split(/\s+/);
 
 /** @throws TypeError that names the field */
 function assertValidRules(rules: readonly LabRule[]): void {
@@ -105,6 +105,7 @@ export function defineKit<Methods extends object = AnyMethods>(
       monitors: rules.map((rule) => toMonitor(rule, specifications)),
     },
     isStrict: true,
+    isCustom: true,
     createStory: (world, scenario, program) => new LabStory(world, scenario, program),
     runFinalCheck: (story: LabStory) => story.runFinalCheck(longestDeadline + FINAL_WAIT),
     createBoot: createNodeBoot,

@@ -5,6 +5,7 @@ export { LabStory } from './lab-story.ts';
 export { defineRule, type LabRule, type RuleContext, type RuleText } from './define-rule.ts';
 export { checkLinearizable, type LinearizableOptions } from './check-linearizable.ts';
 export { checkDeadline, type DeadlineOptions } from './check-deadline.ts';
+export { createStoreModel, type StoreCall, type StoreModelOptions } from './store-model.ts';
 export type { Call, CallModel } from './specification.ts';
 export type { Evidence, Monitor } from '../monitor.ts';
 export { cite, isDeepEqual } from '../values.ts';

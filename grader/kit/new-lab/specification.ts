@@ -9,6 +9,7 @@ import {
   type Verdict,
 } from '#harness';
 import { CallHistory, describeCall, type RecordedCall } from '../calls/call-history.ts';
+import { StoreModel } from './store-model.ts';
 
 /** A call to a node, which is a model's input. */
 export type Call = {
@@ -34,13 +35,20 @@ const toCall = ({ node, method, args }: Call): Call => ({ node, method, args });
 /** In `mayWait`, this stands for the moment at which the call couldn't take effect. */
 const WAITING: Call = { node: '', method: '', args: [] };
 
+/** About a second of work, so that a search ends well before the watchdog on any machine. */
+const MAX_STEPS = 15_000_000;
+
+type Decision = Exclude<Verdict, { status: 'unknown' }>;
+
 export class Specification {
+  readonly #ruleId: string;
   readonly #model: CallModel<Plain>;
   readonly #options: SpecificationOptions;
 
-  constructor(model: CallModel<Plain>, options: SpecificationOptions) {
+  constructor(ruleId: string, model: CallModel<Plain>, options: SpecificationOptions) {
+    this.#ruleId = ruleId;
     this.#model = model;
-    this.#options = options;
+    this.#options = model instanceof StoreModel ? { ...options, keyOf: model.keyOf } : options;
   }
 
   get coversAll(): boolean {
@@ -61,8 +69,9 @@ export class Specification {
     return this.covers(call.method) && this.#isBlocked(this.#model.initial, toCall(call));
   }
 
-  check(calls: readonly RecordedCall[]): Verdict {
-    return this.#search(calls.map((call) => this.#toOperation(call)));
+  /** @throws Error if the search gives up */
+  check(calls: readonly RecordedCall[]): Decision {
+    return this.#decide(calls.map((call) => this.#toOperation(call)));
   }
 
   /** Returns the state after some valid order of these calls, if there is one. */
@@ -84,11 +93,28 @@ export class Specification {
   /**
    * Whether the model may have kept a call from taking effect at some moment after the event with
    * the sequence number `since`, for example because a lock was held.
+   * @throws Error if the search gives up
    */
   mayWait(asked: EventOf<'invoke'>, others: readonly RecordedCall[], since: number): boolean {
+    if (this.#model instanceof StoreModel) return false;
     const moment = { client: '', input: WAITING, call: since + 0.5, return: Number.MAX_VALUE };
     const operations = [...others.map((call) => this.#toOperation(call)), moment];
-    return this.#search(operations, toCall(asked)).status !== 'no';
+    return this.#decide(operations, toCall(asked)).status === 'yes';
+  }
+
+  #decide(operations: readonly ModelOperation<Call, Plain>[], waiting?: Call): Decision {
+    const verdict = this.#search(operations, waiting);
+    if (verdict.status !== 'unknown') return verdict;
+    const advice =
+      this.#model instanceof StoreModel
+        ? 'Give each write its own value, so that none ends with another'
+        : 'Make fewer calls at once, read between overlapping writes, or split the history with ' +
+          'keyOf. For a key/value store, use createStoreModel';
+    const count = operations.filter(({ input }) => input !== WAITING).length;
+    throw new Error(
+      `the rule ${this.#ruleId} gave up on ${count} calls, which have too many possible orders. ` +
+        advice,
+    );
   }
 
   #isBlocked(state: Plain, call: Call): boolean {
@@ -104,12 +130,15 @@ export class Specification {
 
   #search(operations: readonly ModelOperation<Call, Plain>[], waiting?: Call): Verdict {
     const model = this.#model;
+    if (model instanceof StoreModel) return model.check(operations);
     const step = (state: Plain, call: Call, result: Plain | undefined): Plain | undefined => {
       if (waiting && call === WAITING) return this.#isBlocked(state, waiting) ? state : undefined;
       return this.#step(state, call, result);
     };
     const isRead = (call: Call): boolean => call !== WAITING && (model.isRead?.(call) ?? false);
-    return checkModel({ initial: model.initial, step, isRead }, operations);
+    return checkModel({ initial: model.initial, step, isRead }, operations, {
+      maxSteps: MAX_STEPS,
+    });
   }
 
   /** @throws Error if the model forgets about pending calls, which would fail correct programs */

@@ -16,6 +16,20 @@ export type Model<State extends Plain, Input extends Plain, Output extends Plain
   isRead?(input: Input): boolean;
 };
 
+export type ModelCheckOptions = CheckOptions & {
+  /**
+   * Limits all the work of a check, which includes explaining a violation. Unlike `budget`, it
+   * allows for the size of the model's states, so it limits the time too.
+   */
+  readonly maxSteps?: number;
+};
+
+/** The steps that a check has left. Looking up a known transition is one step. */
+type StepBudget = { left: number };
+
+/** Asking the model costs this many steps, plus one for each character of the new state. */
+const STEPS_PER_TRANSITION = 50;
+
 /** Adapts a model for the search by numbering its states and memoizing its transitions. */
 class ModelMachine<
   State extends Plain,
@@ -25,6 +39,7 @@ class ModelMachine<
   readonly initial: number;
   readonly operations: readonly ModelOperation<Input, Output>[];
   readonly #model: Model<State, Input, Output>;
+  readonly #budget: StepBudget;
   readonly #stateIds = new Map<string, number>();
   readonly #states: State[] = [];
   readonly #steps: number[][] = []; // Memoized next states, by state and then by operation.
@@ -33,8 +48,10 @@ class ModelMachine<
   constructor(
     model: Model<State, Input, Output>,
     operations: readonly ModelOperation<Input, Output>[],
+    budget: StepBudget,
   ) {
     this.#model = model;
+    this.#budget = budget;
     this.operations = operations;
     this.#signatures = operations.map(({ input, output }) =>
       canonical(output === undefined ? [input] : [input, output]),
@@ -44,6 +61,7 @@ class ModelMachine<
 
   #idOf(state: State): number {
     const text = canonical(state);
+    this.#budget.left -= text.length;
     let id = this.#stateIds.get(text);
     if (id === undefined) {
       id = this.#states.push(state) - 1;
@@ -56,6 +74,7 @@ class ModelMachine<
   step(state: number, operation: number): number {
     const transitions = this.#steps[state] as number[];
     let nextId = transitions[operation];
+    this.#budget.left -= nextId === undefined ? STEPS_PER_TRANSITION : 1;
     if (nextId === undefined) {
       const { input, output } = this.operations[operation] as ModelOperation<Input, Output>;
       const nextState = this.#model.step(this.#states[state] as State, input, output);
@@ -75,11 +94,19 @@ class ModelMachine<
   }
 }
 
+/** Visits up to `maxVisits` configurations, but stops once the steps are used up. */
+function runSearch(search: Search, maxVisits: number, steps: StepBudget): Verdict['status'] {
+  const limit = search.visited + maxVisits;
+  let status = search.run(0);
+  while (status === 'unknown' && search.visited < limit && steps.left > 0) status = search.run(1);
+  return status;
+}
+
 /** Checks whether a history is linearizable with respect to a model. */
 export function checkModel<State extends Plain, Input extends Plain, Output extends Plain>(
   model: Model<State, Input, Output>,
   history: readonly ModelOperation<Input, Output>[],
-  { budget = DEFAULT_BUDGET }: CheckOptions = {},
+  { budget = DEFAULT_BUDGET, maxSteps = Infinity }: ModelCheckOptions = {},
 ): Verdict {
   // The search needs the operations in call order. `operations[i]` is `history[indexes[i]]`.
   const indexes = history.map((_, i) => i);
@@ -87,12 +114,16 @@ export function checkModel<State extends Plain, Input extends Plain, Output exte
     (a, b) => (history[a] as { call: number }).call - (history[b] as { call: number }).call,
   );
   const operations = indexes.map((i) => history[i] as ModelOperation<Input, Output>);
-  const search = new Search(new ModelMachine(model, operations));
-  const status = search.run(budget);
+  const steps = { left: maxSteps };
+  const search = new Search(new ModelMachine(model, operations, steps));
+  const status = runSearch(search, budget, steps);
   if (status === 'unknown') return { status };
   if (status === 'yes') return { status, order: search.order.map((i) => indexes[i] as number) };
-  const isIllegal = (weakened: readonly ModelOperation<Input, Output>[]): boolean =>
-    new Search(new ModelMachine(model, weakened)).run(2 * search.visited + 100) === 'no';
+  const isIllegal = (weakened: readonly ModelOperation<Input, Output>[]): boolean => {
+    if (steps.left <= 0) return false;
+    const next = new Search(new ModelMachine(model, weakened, steps));
+    return runSearch(next, 2 * search.visited + 100, steps) === 'no';
+  };
   const { core, blind } = findModelCore(operations, isIllegal);
   const results = core.filter((i) => !blind.includes(i)).map((i) => describe(operations[i]));
   return {
