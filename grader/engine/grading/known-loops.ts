@@ -68,7 +68,9 @@ export class KnownLoops {
 
     const stall = await findStalledLoop(program, task, this.#runner);
     const loop = suspects.find((suspect) => isSameLoop(suspect, findLoop(program, stall)));
-    return loop && (await this.#confirm(loop, task, bases)) ? stall : undefined;
+    if (stall?.kind !== 'hung' || !loop || !(await this.#confirm(loop, task, bases)))
+      return undefined;
+    return { ...stall, exceeded: { ...stall.exceeded, isKnownLoop: true } };
   }
 
   async #confirm(loop: SourceLocation, task: RunTask, bases: readonly Program[]): Promise<boolean> {

@@ -11,21 +11,26 @@ import {
   type Violation,
 } from '../../kit/monitor.ts';
 import { AbsentNodes } from './absent-nodes.ts';
+import { FIRST_MONITOR, type SetChecker } from './checkers.ts';
 import { markCrashFree, ProofContext } from './proof-context.ts';
 import { describeThrown } from '../grading/verdict.ts';
 
 export type JudgedRun = Omit<MonitorContext, 'report'> & {
   /** Stops the run after a violation. Later events don't count. */
   stop(): void;
+  /** Called before any code of a monitor runs. */
+  readonly setChecker?: SetChecker;
 };
+
+type NumberedMonitor = { readonly monitor: Monitor; readonly checker: number };
 
 /** Feeds a run's events to a lab's monitors (rule checkers), and stops at the first violation. */
 export class RunJudge {
   readonly #kit: Pick<LabKit, 'rules' | 'labels'>;
   readonly #ruleIds: readonly string[];
   readonly #run: JudgedRun;
-  readonly #monitors: readonly Monitor[];
-  readonly #printReaders: readonly Monitor[];
+  readonly #monitors: readonly NumberedMonitor[];
+  readonly #printReaders: readonly NumberedMonitor[];
   readonly #proofContext = new ProofContext(); // Finds the events that led up to a violation.
   readonly #absentNodes = new AbsentNodes();
   #violations: Violation[] = [];
@@ -36,15 +41,23 @@ export class RunJudge {
     this.#run = run;
     const checked = new Set(this.#ruleIds);
     const report: ReportViolation = (...args) => this.#report(...args);
-    const context: MonitorContext = {
+    const createContext = (checker: number): MonitorContext => ({
       report: Object.assign(report, { ignores: (rule: string) => !checked.has(rule) }),
       now: () => run.now(),
-      after: (ms, check) => run.after(ms, check),
+      after: (ms, check) =>
+        run.after(ms, () => {
+          run.setChecker?.(checker);
+          return check();
+        }),
       faultsInForce: run.faultsInForce,
       options: run.options,
-    };
+    });
     const needed = kit.rules.monitors.filter((one) => one.rules.some((id) => checked.has(id)));
-    this.#monitors = needed.map((monitor) => monitor.create(context));
+    this.#monitors = needed.map((factory) => {
+      const checker = FIRST_MONITOR + kit.rules.monitors.indexOf(factory);
+      run.setChecker?.(checker);
+      return { monitor: factory.create(createContext(checker)), checker };
+    });
     this.#printReaders = this.#monitors.filter((_, i) => needed[i]?.seesPrints);
   }
 
@@ -72,7 +85,7 @@ export class RunJudge {
     const monitors = event.type === 'say' ? this.#printReaders : this.#monitors;
     let next = from;
     try {
-      while (next < monitors.length) monitors[next++]?.observe(event);
+      while (next < monitors.length) this.#enter(monitors[next++])?.observe(event);
     } catch (error) {
       this.#notifyMonitors(event, next);
       throw error;
@@ -81,7 +94,13 @@ export class RunJudge {
 
   /** Call this when the run ends, for the rules that check the whole run. */
   finish(): void {
-    if (this.#violations.length === 0) for (const monitor of this.#monitors) monitor.finish?.();
+    if (this.#violations.length === 0)
+      for (const one of this.#monitors) this.#enter(one)?.finish?.();
+  }
+
+  #enter(numbered: NumberedMonitor | undefined): Monitor | undefined {
+    if (numbered) this.#run.setChecker?.(numbered.checker);
+    return numbered?.monitor;
   }
 
   /** The run's violation. If one event violated several rules, the first in the rule list wins. */

@@ -12,6 +12,7 @@ import { findUntrackedInputs } from './outside-inputs.ts';
 import { findReferenceEntry } from './references.ts';
 import type { SuiteEntry } from './suite.ts';
 import { findRepeatedIds } from './suite-warnings.ts';
+import { formatUnmatched, NameWatcher } from './unmatched-names.ts';
 
 type PrecheckOptions = Pick<GradeOptions, 'seeds' | 'salt' | 'seedKey' | 'only' | 'jobs'> & {
   /** What will be graded; by default, the whole lab. */
@@ -81,8 +82,10 @@ export async function precheckSuite(
   rejectIfAny([...(await findNondeterministic(suite, options)).values()]);
   const { seeds, salt, seedKey, jobs, rejectsBroken } = options;
   const pool = openSuitePool(suite, jobs);
+  const names = new NameWatcher();
+  const runner = names.wrap(pool.workers);
   const { rows, buildErrors } = await finishGrade(
-    grade({ target: { lab }, entry, only, seeds, salt, seedKey }, pool),
+    grade({ target: { lab }, entry, only, seeds, salt, seedKey }, { ...pool, runner }),
   ).finally(() => pool.workers.end());
   if (buildErrors) {
     const problem = `The suite's reference program doesn't build: ${buildErrors.join(' ')}`;
@@ -94,6 +97,7 @@ export async function precheckSuite(
   const isFatal = ({ verdict, failure }: GradedScenario): boolean =>
     failure?.isSuiteError ?? (rejectsBroken === true && verdict === 'broken');
   rejectIfAny(failed.filter(isFatal).map(describe));
+  warnings.push(...names.listUnknownNodes(only).map((name) => `! ${formatUnmatched(name)}`));
   if (failed.length === 0) return warnings;
   return [
     ...warnings,

@@ -110,7 +110,7 @@ export class SuiteAuditor {
     seeds: readonly Seed[],
   ): Promise<GradedScenario> {
     const { id, verdict } = row;
-    if (verdict === 'not-started' || verdict === 'broken') return row;
+    if (verdict === 'not-started' || (verdict === 'broken' && !row.failure?.exceeded)) return row;
     const located = locateSuiteError(row, this.#suite);
     const isBuiltIn = this.#suite.entries.some((entry) => entry.id === id && entry.isBuiltIn);
     if (isBuiltIn || located.verdict === 'broken') return located;

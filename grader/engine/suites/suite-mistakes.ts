@@ -1,4 +1,5 @@
 /** Adds errors in a suite's own code to a grading report, for the suite's author. */
+import { describeExceededLimit } from '../grading/explanations.ts';
 import type { Grade } from '../grading/grade-result.ts';
 import type { GradedScenario } from '../grading/score.ts';
 import { SUBMISSION_FILE } from '../loader/evaluate.ts';
@@ -9,19 +10,23 @@ import type { CustomSuite } from './custom-suite.ts';
 import { formatPlace } from './read-modules.ts';
 
 /**
- * Blames the suite if the watchdog caught a hang in its code. Rules run inside the
- * program's `env` calls, so a loop in a rule would otherwise look like a hang in the program.
+ * Blames the suite if the watchdog stopped a run in its code. That includes a listener that loops
+ * after an `await`, which the watchdog can't tell from the program.
  */
 function locateSuiteLoop(row: GradedScenario, folder: string): GradedScenario | undefined {
   const { exceeded, seed } = row.failure ?? {};
-  // A growing trace means that the rules were still returning, so no rule caused the hang.
-  if (exceeded?.kind !== 'hung' || !exceeded.isTraceStalled) return undefined;
+  if (!exceeded) return undefined;
+  const isRule = row.verdict === 'broken' && Boolean(exceeded.checker?.rules.length);
+  // A growing trace means that the suite's code was still returning, so it didn't cause the hang.
+  if (!isRule && (exceeded.kind !== 'hung' || !exceeded.isTraceStalled)) return undefined;
   const [framesAboveProgram = ''] = exceeded.stack.split(`(${SUBMISSION_FILE}:`);
   const place = findSourceLine(framesAboveProgram, folder);
   if (!place) return undefined;
-  const text =
-    `${displayPath(place.file)}:${place.line}: this line of the suite was running when an event ` +
-    `timed out after ${exceeded.limit / 1000} s. Is there an infinite loop?`;
+  const problem = isRule
+    ? describeExceededLimit(exceeded, true)
+    : 'this line of the suite was running when an event ' +
+      `timed out after ${exceeded.limit / 1000} s. Is there an infinite loop?`;
+  const text = `${displayPath(place.file)}:${place.line}: ${problem}`;
   return {
     ...row,
     verdict: 'broken',

@@ -27,7 +27,8 @@ export async function locateEndlessLoop(
   run: (code: string, task: Task) => Promise<TaskOutcome<Task>>,
 ): Promise<Hang> {
   const { exceeded, done: finishedSeeds } = hang;
-  if (hang.isAtLoop || !['hung', 'memory', 'growing'].includes(exceeded.kind)) return hang;
+  if (hang.isAtLoop || exceeded.checker) return hang;
+  if (!['hung', 'memory', 'growing'].includes(exceeded.kind)) return hang;
   // Load the parser lazily, since it's rarely needed.
   const parser = await import('./guard-loops.ts').catch(() => undefined);
   if (!parser) return hang;

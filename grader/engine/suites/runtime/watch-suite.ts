@@ -3,6 +3,7 @@ import { matchesDatagram, type DatagramFilter, type Intervention } from '#harnes
 import type { Story } from '../../../kit/story.ts';
 import type { ScenarioResult } from '../../host/protocol.ts';
 import type { TaskContext } from '../../host/task-context.ts';
+import { NameRecorder } from './name-recorder.ts';
 import { takeSightings } from './sightings.ts';
 import { reportUnfinished, watchRun } from './assertion-probes.ts';
 
@@ -35,17 +36,19 @@ function watchNemesis(story: Story, filters: Record<string, boolean>): void {
 }
 
 /**
- * Runs a task, and adds diagnostics to its result: which fault filters matched a message, and what
- * the instrumented code recorded.
+ * Runs a task, and adds diagnostics to its result: which fault filters matched a message, which
+ * names were used, and what the instrumented code recorded.
  */
 export async function watchSuite(
   context: TaskContext,
   run: (context: TaskContext) => Promise<ScenarioResult>,
 ): Promise<ScenarioResult> {
   const filters: Record<string, boolean> = {};
+  const recorder = new NameRecorder();
   const createStory: TaskContext['kit']['createStory'] = (...args) => {
     const story = context.kit.createStory(...args);
     watchNemesis(story, filters);
+    recorder.watch(story);
     return story;
   };
   // Ignore clock and Math.random calls made at import time, which may be another scenario's.
@@ -58,5 +61,5 @@ export async function watchSuite(
   );
   const result = await run({ ...context, scenarios, kit: { ...context.kit, createStory } });
   reportUnfinished();
-  return { ...result, filters, sightings: [...earlier, ...takeSightings()] };
+  return { ...result, filters, names: recorder.names, sightings: [...earlier, ...takeSightings()] };
 }

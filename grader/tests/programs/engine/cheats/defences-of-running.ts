@@ -144,7 +144,7 @@ export const RUNNING_DEFENCES = {
   watchdog: defence(
     'A watchdog thread detects a program that hangs.',
     'grader/engine/host/watchdog.ts',
-    'now - beatAt > maxEventMs',
+    'now - beatAt - inEvent.ms > maxEventMs',
     'false',
   ),
   'time-to-return': defence(
@@ -192,13 +192,13 @@ export const RUNNING_DEFENCES = {
   'processor-time': defence(
     'The watchdog limits the CPU time of each task.',
     'grader/engine/host/watchdog.ts',
-    '!isIdle && now - (floats[WORK_START_SLOT] ?? 0) > maxMs',
+    'now - (floats[WORK_START_SLOT] ?? 0) - inTask.ms > maxMs',
     'false',
   ),
   'memory-limit': defence(
     "The watchdog limits the host's memory use.",
     'grader/engine/host/watchdog.ts',
-    'process.memoryUsage.rss() > memoryMib * 2 ** 20',
+    'sample.memory > memoryMib',
     'false',
   ),
   'event-limit': defence(
