@@ -46,6 +46,15 @@ export function parsePage(source: string): MarkdownPage {
   };
 }
 
+const withoutHtml = new MarkdownIt();
+
+/**
+ * Lists a page's code blocks, including those inside HTML, such as a comment. Those aren't rendered
+ * as code, but are still published. A block may be listed twice.
+ */
+export const listAllFences = (source: string): CodeFence[] =>
+  [markdown, withoutHtml].flatMap((parser) => findFences(parser.parse(source, {})));
+
 /**
  * Renders the Markdown in <summary> elements, such as a hint's question. The parser doesn't process
  * Markdown inside HTML blocks.

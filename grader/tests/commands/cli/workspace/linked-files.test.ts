@@ -7,7 +7,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { SOURCES_FILE } from '../../../../engine/install/places.mjs';
 import { listCourseTree } from '../../../../site/linked/course-tree.ts';
 import { encodePath } from '../../../../site/linked/link-target.ts';
-import { isSpoiler } from '../../../../site/linked/private-files.ts';
+import { isSpoiler } from '../../../../site/linked/spoilers.ts';
 import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts';
 import { CLIENT, Folder, type Texts } from '../update/folders.ts';
 import { type } from '../update/real-course.ts';
