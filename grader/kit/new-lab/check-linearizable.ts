@@ -2,8 +2,9 @@ import type { EventOf, Plain, Verdict } from '#harness';
 import { citeCall, describeCall, quote, type RecordedCall } from '../calls/call-history.ts';
 import type { Evidence, Monitor } from '../monitor.ts';
 import { joinNames, toText } from '../values.ts';
+import type { CallModel } from './call-model.ts';
 import type { LabRule, RuleContext, RuleText } from './define-rule.ts';
-import { Specification, type CallModel, type SpecificationOptions } from './specification.ts';
+import { Specification, type SpecificationOptions } from './specification.ts';
 
 export type LinearizableOptions = Partial<RuleText> & SpecificationOptions;
 

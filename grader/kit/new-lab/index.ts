@@ -6,6 +6,6 @@ export { defineRule, type LabRule, type RuleContext, type RuleText } from './def
 export { checkLinearizable, type LinearizableOptions } from './check-linearizable.ts';
 export { checkDeadline, type DeadlineOptions } from './check-deadline.ts';
 export { createStoreModel, type StoreCall, type StoreModelOptions } from './store-model.ts';
-export type { Call, CallModel } from './specification.ts';
+export type { Call, CallModel } from './call-model.ts';
 export type { Evidence, Monitor } from '../monitor.ts';
 export { cite, isDeepEqual } from '../values.ts';

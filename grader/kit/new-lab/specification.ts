@@ -1,25 +1,8 @@
 /** Applies a lab's sequential model to the calls of a run. */
-import {
-  checkModel,
-  type EventOf,
-  type Model,
-  type ModelOperation,
-  type NodeId,
-  type Plain,
-  type Verdict,
-} from '#harness';
+import { checkModel, type EventOf, type ModelOperation, type Plain, type Verdict } from '#harness';
 import { CallHistory, describeCall, type RecordedCall } from '../calls/call-history.ts';
+import type { Call, CallModel } from './call-model.ts';
 import { StoreModel } from './store-model.ts';
-
-/** A call to a node, which is a model's input. */
-export type Call = {
-  readonly node: NodeId;
-  readonly method: string;
-  readonly args: readonly Plain[];
-};
-
-/** What a service does when its calls run one at a time. */
-export type CallModel<State extends Plain> = Model<State, Call, Plain>;
 
 export type SpecificationOptions = {
   /** The methods that the model covers. By default, it covers all of them. */

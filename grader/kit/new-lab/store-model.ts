@@ -9,7 +9,7 @@ import {
   type Verdict,
 } from '#harness';
 import { describeCall } from '../calls/call-history.ts';
-import type { Call, CallModel } from './specification.ts';
+import type { Call, CallModel } from './call-model.ts';
 
 export type StoreCall =
   | { readonly op: 'get'; readonly key: Plain }

@@ -1,5 +1,10 @@
-import type { DatagramFilter, Fault, FaultKind, NodeId, World } from '#harness';
-import { affectedNodes } from '../../../../labs/harness/faults/plan.ts';
+import {
+  affectedNodes,
+  type DatagramFilter,
+  type Fault,
+  type FaultKind,
+  type NodeId,
+} from '#harness';
 import type { Story } from '../../../kit/story.ts';
 import type { UsedNames } from '../../host/protocol.ts';
 
@@ -33,7 +38,9 @@ function spyOn<Target, Name extends keyof Target>(
   target[name] = spy as Target[Name];
 }
 
-type CrashingStory = Story & Partial<Record<'crash' | 'restart', (...nodes: NodeId[]) => void>>;
+/** The methods that only some labs' stories have. */
+type AnyStory = Story &
+  Partial<Record<'crash' | 'restart' | 'puppet', (...nodes: NodeId[]) => unknown>>;
 
 /** Records which nodes a scenario's faults name, and which nodes and methods its runs have. */
 export class NameRecorder {
@@ -41,9 +48,9 @@ export class NameRecorder {
   readonly #nodes = new Set<NodeId>();
   readonly #methods = new Set<string>();
 
-  watch(story: CrashingStory): void {
+  watch(story: AnyStory): void {
     const { world } = story;
-    this.#watchNodes(world);
+    this.#watchNodes(story);
     spyOn(world, 'invoke', (_node, method) => this.#methods.add(method));
 
     spyOn(world, 'beginFault', (fault) => this.#addFaulted(listNodes(fault)));
@@ -55,10 +62,12 @@ export class NameRecorder {
       spyOn(story, name, (...nodes) => this.#addFaulted(nodes));
   }
 
-  /** A puppet (scripted peer) isn't one of the simulator's nodes, but it exchanges messages. */
-  #watchNodes(world: World): void {
+  /** A puppet (scripted peer) counts too, though it isn't one of the simulator's nodes. */
+  #watchNodes(story: AnyStory): void {
+    const { world } = story;
     for (const node of world.nodes.keys()) this.#nodes.add(node);
     spyOn(world, 'addNode', (node) => this.#nodes.add(node));
+    spyOn(story, 'puppet', (node) => this.#nodes.add(node));
     spyOn(world, 'forge', (from) => this.#nodes.add(from));
     world.observe((event) => void (event.type === 'send' && this.#nodes.add(event.to)));
   }

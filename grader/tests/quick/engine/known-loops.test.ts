@@ -1,5 +1,6 @@
 /** Which stalls count as a hang that is already known. The runner is fake, so nothing waits. */
 import { expect, test } from 'vitest';
+import { describeExceededLimit } from '../../../engine/grading/explanations.ts';
 import { KnownLoops } from '../../../engine/grading/known-loops.ts';
 
 const NAMES = ['own', 'ownStore', 'ownRaft', 'reference'];
@@ -19,7 +20,8 @@ async function listShortRuns(findLoop, scenarios = ['a', 'b']) {
     const [name, guards] = code.split('\n');
     const loop = findLoop(name, scenario);
     if (!loop || (loop.startsWith('slow') && !guards)) return { kind: 'result' };
-    const exceeded = { stack: loop.replace('slow ', ''), limit: guards ? 150 : 5000 };
+    const stack = loop.replace('slow ', '');
+    const exceeded = { kind: 'hung', at: 0, stack, limit: guards ? 150 : 5000 };
     return { kind: 'hung', exceeded, ...(loop !== 'no loop' && { isAtLoop: true }) };
   };
   const loops = new KnownLoops({ jobs: 1, run }, scenarios.length);
@@ -27,7 +29,10 @@ async function listShortRuns(findLoop, scenarios = ['a', 'b']) {
   for (const scenario of scenarios)
     for (const program of bases) {
       const { exceeded } = await loops.run(program, { type: 'run', scenario }, bases);
-      if (exceeded?.limit === 150) short.push(`${scenario} ${program.code}`);
+      if (exceeded?.limit !== 150) continue;
+      short.push(`${scenario} ${program.code}`);
+      // The report mustn't quote the guard's 0.15 s as if it were the limit.
+      expect(describeExceededLimit(exceeded, false)).toContain('time limit in another run');
     }
   return short;
 }

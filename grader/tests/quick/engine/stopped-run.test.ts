@@ -88,6 +88,22 @@ test.each([
   expect(text.match(/^ *[\d.]+ .*Ping/gm)?.length).toBeGreaterThan(4);
 });
 
+test.each([
+  [600_000, 'hung', /^Message storm/],
+  [25_000, 'broken', /the rule pings, at 1800 ms .* had used 30 s of CPU time/],
+])('a rule that uses up its time on %i events gives the verdict %s', (events, verdict, text) => {
+  const where = { node: 'n1', events, at: 1800, stack: '' };
+  const exceeded = {
+    kind: 'slow',
+    ...where,
+    limit: 30_000,
+    checker: { rules: ['pings'] },
+  } as const;
+  const sample = { ...(samples[0] as EventSample), period: 2 };
+  const row = judgeScenario(entry, [], true, { kind: 'hung', exceeded, done: 0, sample }, mapStack);
+  expect(row).toMatchObject({ verdict, failure: { text: expect.stringMatching(text) } });
+});
+
 test('an early stop cuts off a long run, but lets a short one finish', async () => {
   const short = { kit, scenario: { ...scenario, limits: { events: 500 } }, program, seed: 's' };
   const cut = await runOnce({ ...short, earlyStop: { at: 50, graceEvents: 0 } });

@@ -107,6 +107,14 @@ test('the quick check reports a repeated ID even if it runs nothing', async () =
     expect((await precheckSuite(suite, { only }))[0]).toContain('listed twice');
 });
 
+test('the quick check warns about a fault on an unknown node', async () => {
+  const suite = await load({ typo: "story.nemesis.crash('server');" });
+  expect(await precheckSuite(suite)).toEqual([
+    '! scenarios/typo.ts: a fault names server, but there is no such node. ' +
+      'The nodes are: bank, c1.',
+  ]);
+});
+
 test('nondeterminism stops a command, and a failing reference is a warning', async () => {
   const suite = await load({
     dicey: 'await story.sleep(Math.random()); await check(story);',
