@@ -84,7 +84,7 @@ export const INSTRUCTOR_COMMANDS = {
       base: REFERENCE_BASE,
       budget: {
         value: '60s',
-        description: 'time limit for each grading run (default: enough for every scenario to hang)',
+        description: 'time limit per submission (default: fits the chosen scenarios)',
         // Validate the duration, then strip spaces so the autograder script sees one argument.
         parse(typed: string, flag: string): string {
           parseDuration(typed, flag);
