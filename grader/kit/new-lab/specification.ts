@@ -1,7 +1,8 @@
 /** Applies a lab's sequential model to the calls of a run. */
-import { checkModel, type EventOf, type ModelOperation, type Plain, type Verdict } from '#harness';
+import type { EventOf, ModelOperation, Plain, Verdict } from '#harness';
 import { CallHistory, describeCall, type RecordedCall } from '../calls/call-history.ts';
 import type { Call, CallModel } from './call-model.ts';
+import { searchWithinBudget } from './search-within-budget.ts';
 import { StoreModel } from './store-model.ts';
 
 export type SpecificationOptions = {
@@ -17,9 +18,6 @@ const toCall = ({ node, method, args }: Call): Call => ({ node, method, args });
 
 /** In `mayWait`, this stands for the moment at which the call couldn't take effect. */
 const WAITING: Call = { node: '', method: '', args: [] };
-
-/** About a second of work, so that a search ends well before the watchdog on any machine. */
-const MAX_STEPS = 15_000_000;
 
 type Decision = Exclude<Verdict, { status: 'unknown' }>;
 
@@ -119,9 +117,7 @@ export class Specification {
       return this.#step(state, call, result);
     };
     const isRead = (call: Call): boolean => call !== WAITING && (model.isRead?.(call) ?? false);
-    return checkModel({ initial: model.initial, step, isRead }, operations, {
-      maxSteps: MAX_STEPS,
-    });
+    return searchWithinBudget({ initial: model.initial, step, isRead }, operations);
   }
 
   /** @throws Error if the model forgets about pending calls, which would fail correct programs */

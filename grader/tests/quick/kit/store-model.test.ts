@@ -27,7 +27,8 @@ const createStore = (bug?: Bug) => () => ({
 });
 
 async function appendAndRead(model, bug?: Bug) {
-  const rules = [checkLinearizable(model, { id: 'in-order' }), checkDeadline(1000)];
+  const keyOf = ({ args }) => args[0];
+  const rules = [checkLinearizable(model, { id: 'in-order', keyOf }), checkDeadline(1000)];
   const { kit, defineScenario } = defineKit({ rules });
   const run = async (story) => {
     story.startNodes(['s', ...CLIENTS]);
@@ -55,13 +56,16 @@ test.each([
   expect(violation?.rule ?? verdict).toBe(expected);
 });
 
+const TEXT = { initial: '', step: STORE.step.bind(STORE) };
+
+test("an author's own model of appends passes a correct store", async () => {
+  expect(await appendAndRead(TEXT)).toMatchObject({ verdict: 'pass' });
+});
+
 test.each(['repeats', 'never reads'] as const)(
   'a search that is too large gives up, and says what to change: %s',
   async (bug) => {
-    const { verdict, error } = await appendAndRead(
-      { initial: '', step: STORE.step.bind(STORE) },
-      bug,
-    );
+    const { verdict, error } = await appendAndRead(TEXT, bug);
     expect(verdict).toBe('broken');
     expect(error).toMatch(/the rule in-order gave up on 3\d calls.*use createStoreModel/);
   },
