@@ -153,6 +153,7 @@ test('a check finds unfair tests, and tests that test nothing', async () => {
       /^empty: .*skeleton/,
       /typo.ts:6: .*filter/,
       /typo.ts:7: .*filter/,
+      /^scenarios\/typo.ts: a fault names w9, but there is no such node/,
       /draft.ts isn't listed/,
     ].map((one) => expect.stringMatching(one)),
   );
