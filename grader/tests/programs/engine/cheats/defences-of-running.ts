@@ -198,7 +198,7 @@ export const RUNNING_DEFENCES = {
   'memory-limit': defence(
     "The watchdog limits the host's memory use.",
     'grader/engine/host/watchdog.ts',
-    'sample.memory > memoryMib',
+    'sample.memory > memoryMib * 2 ** 20',
     'false',
   ),
   'event-limit': defence(
