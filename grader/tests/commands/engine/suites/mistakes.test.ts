@@ -107,6 +107,14 @@ test('the quick check reports a repeated ID even if it runs nothing', async () =
     expect((await precheckSuite(suite, { only }))[0]).toContain('listed twice');
 });
 
+test('the quick check warns about a fault on an unknown node', async () => {
+  const suite = await load({ typo: "story.nemesis.crash('server');" });
+  expect(await precheckSuite(suite)).toEqual([
+    '! scenarios/typo.ts: a fault names server, but there is no such node. ' +
+      'The nodes are: bank, c1.',
+  ]);
+});
+
 test('nondeterminism stops a command, and a failing reference is a warning', async () => {
   const suite = await load({
     dicey: 'await story.sleep(Math.random()); await check(story);',
@@ -174,7 +182,7 @@ test.each([
   ['a.ts', "const fs = await import('fs/promises');", 'fs/promises', true],
   ['lab.ts', 'const isLate = new Date() > due;', 'new Date', true],
   ['a.ts', "f('http://a', globalThis.crypto.randomUUID());", 'crypto.randomUUID', false],
-  ['a.ts', 'import { randomInt } from "node:crypto";', 'node:crypto', false],
+  ['a.ts', 'import { randomInt } from "node:crypto"; randomInt(2);', 'node:crypto', false],
   ['node_modules/a/a.js', 'process.env.PATH', 'process.env.PATH', false],
 ])('%s has an outside input in: %s', (file, code, name, isUntracked) => {
   const source = `/* Don't use\r\nprocess.env. */ n = Math.min(1); // Math.random()\r\n${code}`;
