@@ -53,11 +53,11 @@ export async function testFaults(
   if (2 * events > MAX_RUN_EVENTS) return { script, runsWithoutFault };
   for (const fault of faults) {
     const rest = removePieces(script, [fault]);
-    if (!trials.hasSetup(rest)) {
+    const run = await trials.runForReport(extendScript(rest));
+    if (run === 'impossible') {
       runsWithoutFault.push(undefined);
       continue;
     }
-    const run = await trials.runForReport(extendScript(rest));
     if (run && trials.isSameFailure(run) && run.events <= 1.5 * events + EVENTS_PER_FAULT) {
       const accepted = trials.accept(rest, run);
       return testFaults(await reduce(accepted), trials, reduce);
