@@ -9,15 +9,15 @@ import {
 } from '@codemirror/commands';
 import {
   bracketMatching,
+  foldGutter,
+  foldKeymap,
   HighlightStyle,
   indentOnInput,
-  StreamLanguage,
   syntaxHighlighting,
 } from '@codemirror/language';
-import { typescript } from '@codemirror/legacy-modes/mode/javascript';
 import { lintKeymap } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
-import type { Extension } from '@codemirror/state';
+import { EditorState, type Extension } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -28,24 +28,15 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import { TYPESCRIPT } from './typescript-language.ts';
 
 /** Uses the same CSS classes as the syntax highlighting in the notes. */
 const COLORS = HighlightStyle.define([
-  { tag: [tags.keyword, tags.atom], class: 'k' },
-  { tag: [tags.string, tags.number], class: 's' },
+  { tag: [tags.keyword, tags.atom, tags.bool], class: 'k' },
+  { tag: [tags.string, tags.number, tags.regexp], class: 's' },
   { tag: tags.comment, class: 'c' },
-  { tag: tags.typeName, class: 't' },
+  { tag: [tags.typeName, tags.className], class: 't' },
 ]);
-
-/**
- * The legacy mode loses its place at an object's generic method, such as Lab 1's `call`, and colors
- * the rest of the file as a string. So it doesn't get to see such type parameters.
- */
-const LANGUAGE = StreamLanguage.define({
-  ...typescript,
-  token: (stream, state) =>
-    stream.match(/^<\w+ extends \w+>(?=\()/) ? 'type' : typescript.token(stream, state),
-});
 
 /**
  * After Esc, Tab moves the focus out of the editor, unless a different key comes first. CodeMirror
@@ -60,6 +51,12 @@ const LEAVE_AFTER_ESCAPE = EditorView.domEventObservers({
 function allowLeaving({ key }: KeyboardEvent, view: EditorView): void {
   if (key === 'Escape') view.setTabFocusMode(Infinity);
 }
+
+/** For a lab's files. The worked example is too short to need it. */
+export const FOLDING: Extension = [
+  foldGutter({ openText: '▾', closedText: '▸' }),
+  keymap.of(foldKeymap),
+];
 
 /**
  * The page needs an element `#tab-help` that says how to leave the editor.
@@ -76,8 +73,8 @@ export const createCodeSetup = (isTabIndenting: () => boolean): Extension => [
   bracketMatching(),
   closeBrackets(),
   search({ top: true }),
-  // Use the legacy mode: the full parser is 30 KB larger, and the type checker finds errors anyway.
-  LANGUAGE,
+  EditorState.allowMultipleSelections.of(true),
+  TYPESCRIPT,
   syntaxHighlighting(COLORS),
   EditorView.lineWrapping,
   EditorView.contentAttributes.of({ 'aria-describedby': 'tab-help' }),
