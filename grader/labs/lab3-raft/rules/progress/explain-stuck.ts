@@ -20,6 +20,12 @@ export type WaitingEntry = {
   readonly voters: readonly NodeId[];
 };
 
+// Once an entry has been replicated, the rule's own question about nextIndex would mislead.
+const COMMIT_QUESTION = ' When does your leader raise commitIndex, and what can prevent that?';
+const LEADER_APPLY_QUESTION = ' When does your leader apply the entries that it has committed?';
+const FOLLOWER_APPLY_QUESTION =
+  ' When does your follower raise commitIndex, and when does it apply entries?';
+
 /** The last messages between a leader and one follower, in one term. */
 type Exchange = {
   readonly term: Term;
@@ -97,12 +103,13 @@ export class ReplicationTrail {
         ` ${joinNames(followers)} acknowledged entry ${index}, so a majority (${holders.length} ` +
         `of ${voters.length}) has had it since ` +
         `${formatMs(times[Math.floor(voters.length / 2)] ?? 0)}. But the last leaderCommit that ` +
-        `${leader.id} sent to ${request.to} is ${commit}.`;
+        `${leader.id} sent to ${request.to} is ${commit}.${COMMIT_QUESTION}`;
       return { node: leader.id, text, event };
     }
     const text =
       ` ${behind === leader ? 'A majority has' : `${behind.id} has acknowledged`} the entry, and ` +
-      `${leader.id} has sent leaderCommit ${commit}.`;
+      `${leader.id} has sent leaderCommit ${commit}.` +
+      (behind === leader ? LEADER_APPLY_QUESTION : FOLLOWER_APPLY_QUESTION);
     return { node: behind.id, text, event };
   }
 

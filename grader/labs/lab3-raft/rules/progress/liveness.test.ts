@@ -288,6 +288,16 @@ describe('makes-progress', () => {
     expect((run.violations[0] as Violation).node).toBe('n3');
   });
 
+  test('asks about committing or applying, once the entry has been replicated', () => {
+    const ask = (run: HandWrittenRaftRun): string => run.at(1660).violations[0]?.text ?? '';
+    const [follower, leader, uncommitted] = [accepted(), accepted(), accepted()];
+    expect(ask(all(follower.run, follower.log, ['n1', 'n2']))).toMatch(/your follower .*\?$/);
+    expect(ask(all(leader.run, leader.log, ['n2', 'n3']))).toMatch(/your leader apply .*\?$/);
+    uncommitted.run.replicate('n1', 'n2', 1, uncommitted.log);
+    expect(ask(uncommitted.run)).toMatch(/your leader raise commitIndex.*\?$/);
+    expect(ask(accepted().run), 'the rule asks about nextIndex').toMatch(/[^?]$/);
+  });
+
   test('is satisfied once every running server has applied the entry', () => {
     const { run, log } = accepted();
     expect(all(run, log, ['n1', 'n2', 'n3']).at(2000).brokenRules).toEqual([]);
