@@ -12,6 +12,7 @@ import { findViolation, type ProofMoment } from '../run/proof.ts';
 import type { RunModel } from '../run/run-model.ts';
 import { createCallBars } from './call-bars.ts';
 import { button, html } from './dom.ts';
+import { rememberFold, type PanelMemory } from './panel-memory.ts';
 
 const upperFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -24,13 +25,20 @@ export class Header {
   readonly element = html('header');
   readonly #shown: RunDocument;
   readonly #labels: TimelineLabels;
+  readonly #panels: PanelMemory | undefined;
   readonly #onSelect: (moment: number) => void;
   #run: RunModel | undefined;
 
   /** @param onSelect called with an event's index when the user clicks it in the header */
-  constructor(shown: RunDocument, labels: TimelineLabels, onSelect: (moment: number) => void) {
+  constructor(
+    shown: RunDocument,
+    labels: TimelineLabels,
+    panels: PanelMemory | undefined,
+    onSelect: (moment: number) => void,
+  ) {
     this.#shown = shown;
     this.#labels = labels;
+    this.#panels = panels;
     this.#onSelect = onSelect;
   }
 
@@ -46,7 +54,9 @@ export class Header {
     const violation = findViolation(run.moments);
     const rule = rules.find(({ id }) => id === violation?.rule);
     const isCrashFree = violation && 'isCrashFree' in violation;
-    const { question } = (isCrashFree ? rule?.withoutCrash : undefined) ?? rule ?? {};
+    const advice = (isCrashFree ? rule?.withoutCrash : undefined) ?? rule;
+    // As in a report, a question that ends the violation's text replaces the rule's.
+    const question = violation?.text.endsWith('?') ? undefined : advice?.question;
     const verdict = violation
       ? [html('strong', {}, `${violation.rule} broken by ${violation.node}: `), violation.text]
       : [`This run breaks no rule.${this.#isCutShort(runIndex) ? CUT_SHORT : ''}`];
@@ -80,7 +90,8 @@ export class Header {
     const count = lines.length < total ? `the last ${lines.length} of ${total}` : total;
     const title = html('summary', {}, `console.log (${count})`);
     const open = !findViolation(moments);
-    return [html('details', { class: 'output', open }, title, html('div', {}, ...lines))];
+    const fold = html('details', { class: 'output', open }, title, html('div', {}, ...lines));
+    return [rememberFold(fold, 'prints', this.#panels)];
   }
 
   /**

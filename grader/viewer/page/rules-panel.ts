@@ -4,6 +4,7 @@ import type { RuleState } from '../run/rule-checks.ts';
 import type { ViewerState } from '../run/viewer-state.ts';
 import type { RuleSummary } from '../run-document.ts';
 import { button, html } from './dom.ts';
+import { rememberFold, type PanelMemory } from './panel-memory.ts';
 
 type Checked = { readonly state: RuleState };
 
@@ -22,13 +23,23 @@ export class RulesPanel {
   readonly #list = html('ul');
   readonly #details = html('details', {}, this.#sum, this.#list);
 
-  constructor(rules: readonly RuleSummary[], viewerState: ViewerState, onSelect: () => void) {
+  constructor(
+    rules: readonly RuleSummary[],
+    viewerState: ViewerState,
+    panels: PanelMemory | undefined,
+    onSelect: () => void,
+  ) {
     this.#rules = rules;
     this.#viewerState = viewerState;
     this.#onSelect = onSelect;
     this.#marks = rules.map(() => html('i'));
     const strip = html('div', { class: 'strip', 'aria-hidden': 'true' }, ...this.#marks);
-    this.element = html('div', { class: 'rules' }, strip, this.#details);
+    this.element = html(
+      'div',
+      { class: 'rules' },
+      strip,
+      rememberFold(this.#details, 'rules', panels),
+    );
     this.#details.addEventListener('toggle', () => this.update());
   }
 

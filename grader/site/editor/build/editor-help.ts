@@ -10,11 +10,14 @@ const KEYS: readonly (readonly [keys: readonly string[], does: string])[] = [
   [['Ctrl+.'], 'Stop grading'],
   [['Tab', 'Shift+Tab'], 'Indent or outdent. To move focus out of the code, press Esc first'],
   [['Ctrl+]', 'Ctrl+['], 'Indent or outdent, even if “Tab indents” is off'],
+  [['Shift+Alt+F'], 'Format the file: fix its indentation and spacing'],
   [['Ctrl+/'], 'Comment or uncomment lines'],
   [['Ctrl+Space'], 'Autocomplete a name and add its import'],
   [['F12', 'Ctrl+click'], 'Go to definition'],
-  [['F8', 'Ctrl+Shift+M'], 'Go to the next type error, or list all type errors'],
+  [['F8', 'Ctrl+Shift+M'], 'Go to the next type error in this file, or list them all'],
   [['Ctrl+F'], 'Find and replace'],
+  [['Ctrl+D'], 'Select the next occurrence too, to edit both at once'],
+  [['Ctrl+Shift+[', 'Ctrl+Shift+]'], 'Fold or unfold a block. On a Mac, use Alt instead of Shift'],
   [['Alt+Enter'], 'Press a button that replaces or deletes code, such as “Reset to skeleton”'],
 ];
 

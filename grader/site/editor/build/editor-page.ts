@@ -115,6 +115,7 @@ const renderSplitter = (id: string, orientation: string, share: number, label: s
     aria-orientation="${orientation}"
     aria-valuenow="${share}"
     aria-label="${label}"
+    title="Drag to resize, or double-click to reset"
   ></div>`;
 
 const WRITING = html`<section id="writing" aria-label="Your code">
@@ -122,6 +123,9 @@ const WRITING = html`<section id="writing" aria-label="Your code">
     <div id="tabs"></div>
     <button type="button" id="add" aria-label="Add a file" title="Add a file">+</button>
     <span class="room"></span>
+    <button type="button" id="format" title="Fix this file’s indentation and spacing (Shift+Alt+F)">
+      Format
+    </button>
     <select id="given" aria-label="Given files">
       <option value="" disabled>Given files</option>
     </select>

@@ -3,6 +3,7 @@ import type { Files } from '../editor-data.ts';
 import type { EditorContext } from '../text/commands.ts';
 import { readHistory } from '../work/history.ts';
 import type { SafeStorage } from '../work/safe-storage.ts';
+import { ViewSettings } from '../work/view-settings.ts';
 import type { CodePane } from './code-pane.ts';
 import { find, html } from './elements.ts';
 
@@ -29,15 +30,14 @@ export class BoardPane {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor({ place: { lab }, storage, code }: BoardContext, readFiles: () => Files) {
-    const key = `view:${lab.id} board`;
+    const settings = new ViewSettings(storage, lab.id);
     const listPassed = (): string[] => Object.keys(readHistory(storage, lab).steps);
     this.#host = {
       lab: lab.id,
       steps: lab.parts.flatMap(({ steps }) => steps),
       read: () => ({ files: readFiles(), skeletons: lab.skeletons, passed: listPassed() }),
-      recall: () => storage.get(key),
-      // While storage is failing, this small write might succeed and wrongly clear the warning.
-      remember: (text) => void (storage.problem ?? storage.set(key, text)),
+      recall: () => settings.recall('board'),
+      remember: (text) => settings.remember('board', text),
       editor: {
         mark: (marks, files, isQuiet) => {
           this.#markAgain = () => code.mark(marks, files, true);

@@ -1,5 +1,6 @@
 import { isolateHistory } from '@codemirror/commands';
-import { EditorState, type ChangeSpec, type Extension } from '@codemirror/state';
+import { foldedRanges, unfoldEffect } from '@codemirror/language';
+import { EditorState, type ChangeSpec, type Extension, type StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { LineMark } from '../../../viewer/run/line-marks.ts';
 import type { Files } from '../editor-data.ts';
@@ -35,10 +36,16 @@ export class CodePane {
   #marks: readonly LineMark[] = [];
   /** The file contents that the line highlights were computed for. */
   #marked: Files = {};
+  /** The highlighted line to keep in view, until the student turns to something else. */
+  #pinned: LineMark | undefined;
 
   constructor(work: Work, setUp: (path: string) => Extension) {
     this.#work = work;
     this.#setUp = setUp;
+    // The report and the run diagram take their room from this pane after the line is shown.
+    new ResizeObserver(() => this.#scrollToPinned()).observe(this.view.scrollDOM);
+    for (const type of ['wheel', 'pointerdown', 'keydown'])
+      this.view.dom.addEventListener(type, () => (this.#pinned = undefined), { passive: true });
   }
 
   open(path: string): void {
@@ -47,6 +54,7 @@ export class CodePane {
     this.#others.set(this.path, { state: view.state, scroll: view.scrollSnapshot() });
     const known = this.#others.get(path);
     this.path = path;
+    this.#pinned = undefined;
     view.setState(known?.state ?? this.#createState(path));
     view.dispatch({ effects: known?.scroll ?? EditorView.scrollIntoView(0) });
     this.follow();
@@ -63,23 +71,28 @@ export class CodePane {
     const main = isQuiet ? undefined : marks.find(({ file }) => this.#isUnchanged(file));
     if (main) this.open(main.file);
     this.#drawMarks();
-    // Scroll in the next frame, after a newly opened file has restored its old scroll position.
-    if (main) requestAnimationFrame(() => this.#scrollTo(main));
+    this.#pinned = main;
+    this.#scrollToPinned();
   }
 
-  /** Scrolls the first highlight back into view, after the pane has shrunk. */
-  showMarkAgain(): void {
-    const [main] = this.#marks;
-    if (main && this.#isUnchanged(main.file)) this.#scrollTo(main);
+  #scrollToPinned(): void {
+    const { state } = this.view;
+    if (!this.#pinned || this.#pinned.line > state.doc.lines) return;
+    const { from } = state.doc.line(this.#pinned.line);
+    const effects: StateEffect<unknown>[] = [EditorView.scrollIntoView(from, { y: 'center' })];
+    foldedRanges(state).between(from, from, (start, end) => {
+      effects.push(unfoldEffect.of({ from: start, to: end }));
+    });
+    this.view.dispatch({ effects });
   }
 
-  #scrollTo({ file, line }: LineMark): void {
-    const { doc } = this.view.state;
-    if (file !== this.path || line > doc.lines) return;
-    // Scroll only the code pane, so that on a phone the run diagram stays in view.
+  /** CodeMirror would scroll the page too, which on a phone moves the run diagram out of view. */
+  #centerIfPinned(position: number): boolean {
+    if (!this.#pinned) return false;
     const { scrollDOM } = this.view;
-    const { top } = this.view.lineBlockAt(doc.line(line).from);
-    scrollDOM.scrollTop = top - scrollDOM.clientHeight / 2;
+    const { top, height } = this.view.lineBlockAt(position);
+    scrollDOM.scrollTop = top - Math.max(0, scrollDOM.clientHeight - height) / 2;
+    return true;
   }
 
   #isUnchanged(path: string): boolean {
@@ -91,14 +104,16 @@ export class CodePane {
     this.view.dispatch({ effects: SET_MARKS.of(this.#isUnchanged(this.path) ? own : []) });
   }
 
-  /** Opens and focuses a file, with the cursor on the first non-blank character of `line`. */
-  goTo(path: string, line?: number): void {
+  /** Opens and focuses a file. The cursor goes to `column`, or to where `line`'s text starts. */
+  goTo(path: string, line?: number, column?: number): void {
     this.open(path);
+    this.#pinned = undefined;
     this.view.focus();
     if (line === undefined) return;
     const { doc } = this.view.state;
     const { from, text } = doc.line(Math.min(line, doc.lines));
-    const anchor = from + Math.max(0, text.search(/\S/));
+    const offset = column === undefined ? Math.max(0, text.search(/\S/)) : column - 1;
+    const anchor = from + Math.min(offset, text.length);
     const effects = EditorView.scrollIntoView(anchor, { y: 'center' });
     this.view.dispatch({ selection: { anchor }, effects });
   }
@@ -122,9 +137,11 @@ export class CodePane {
       extensions: [
         this.#setUp(path),
         RUN_MARKS,
+        EditorView.scrollHandler.of((_, { head }) => this.#centerIfPinned(head)),
         EditorState.readOnly.of(isGiven),
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
         EditorView.updateListener.of(({ docChanged, state }) => {
+          if (docChanged) this.#pinned = undefined;
           if (docChanged && !this.#isFollowing) this.#work.write(path, state.doc.toString());
         }),
       ],

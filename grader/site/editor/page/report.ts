@@ -2,6 +2,7 @@ import { MAX_SHOWN_ERRORS, type SourceError } from '../../../engine/base/source-
 import { listInvolvedFunctions } from '../../../engine/recording/involved-functions.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import { HINT_TEXTS } from '../../../formats/text/hint-texts.ts';
+import { rememberFold, type PanelMemory } from '../../../viewer/page/panel-memory.ts';
 import type { PageEvent, PageResult } from '../grading/page-grade.ts';
 import { splitReport, type ReportPiece, type ReportContext } from '../text/report-pieces.ts';
 import { createWordLinker, type WordLinker } from './glossary-words.ts';
@@ -9,6 +10,14 @@ import type { Guide } from './guide.ts';
 import { createSimilarHint } from './similar-hint.ts';
 import { createFailureButtons, createOffers, repeatsNextButton } from './report-offers.ts';
 import { createPiece, find, html, type Act } from './elements.ts';
+
+/** What a report needs from the page around it. */
+export type ReportPage = {
+  readonly guide: Guide;
+  readonly place: ReportContext;
+  readonly layout: PanelMemory;
+  readonly act: Act;
+};
 
 /**
  * Matches the start of a report line: its indentation, plus the time and node columns of a trace
@@ -51,12 +60,15 @@ export const isExplained = (scenario: string): boolean =>
   );
 
 /** Folds what a report leaves out. It's rendered when it is first opened. */
-function createFold({ foldedLines }: PageResult, place: ReportContext, act: Act): HTMLElement[] {
+function createFold(
+  { foldedLines }: PageResult,
+  { place, layout, act }: ReportPage,
+): HTMLElement[] {
   if (!foldedLines) return [];
   const fold = html('details', { class: 'rest' }, html('summary', {}, 'Scenarios and details'));
   const fill = (): void => fold.append(...createLines(splitReport(foldedLines, place), act));
   fold.addEventListener('toggle', fill, { once: true });
-  return [fold];
+  return [rememberFold(fold, 'details', layout)];
 }
 
 /** Links to the functions that ran in the first failure, and to the run, which has their values. */
@@ -106,11 +118,17 @@ function createTypeError(error: SourceError, act: Act): HTMLElement {
   );
 }
 
+/** Puts a likely cause of the failure right after its question. */
+const addBelowLead = (section: HTMLElement): void =>
+  find('report').querySelector(':scope > .lead')?.after(section);
+
+function createFailedTests(lines: PageResult['lines'], { place, act }: ReportPage): HTMLElement {
+  const rows = createLines(splitReport(lines, place), act);
+  return html('div', { class: 'failed-tests lead' }, ...rows);
+}
+
 /** Adds the graded program's type errors below the report's lead, and as the first hint. */
-export function showTypeErrors(
-  errors: readonly SourceError[],
-  { guide, act }: Parameters<typeof showReport>[1],
-): void {
+export function showTypeErrors(errors: readonly SourceError[], { guide, act }: ReportPage): void {
   const more = errors.length > MAX_SHOWN_ERRORS ? ` (the first ${MAX_SHOWN_ERRORS} are shown)` : '';
   const title = `${formatCount(errors.length, 'type error')}, which may explain the failure${more}`;
   const list = (): HTMLElement[] =>
@@ -121,7 +139,7 @@ export function showTypeErrors(
     html('b', { class: 'red' }, `${title}:`),
     ...list(),
   );
-  find('report').querySelector(':scope > .lead')?.after(section);
+  addBelowLead(section);
   guide.addFirstHint(html('details', {}, html('summary', {}, title), ...list()));
 }
 
@@ -162,25 +180,21 @@ function sumUp({ grade }: PageResult, lastLine: string): string {
 }
 
 /** Renders the report for extended testing, with buttons for any failure that it found. */
-export function createLookReport(
-  result: PageResult,
-  { guide, place, act }: Parameters<typeof showReport>[1],
-): HTMLElement[] {
+export function createLookReport(result: PageResult, page: ReportPage): HTMLElement[] {
+  const { guide, place, act } = page;
   const buttons = createFailureButtons(result, guide, act);
   const [first] = result.failed;
   if (first) guide.setFailureHints(first.step, createFailureHints(result, place, act));
   return [
     ...(buttons.length > 0 ? [html('div', { class: 'offers' }, ...buttons)] : []),
     ...createLines(splitReport(result.lines, place), act, first?.scenario),
-    ...createFold(result, place, act),
+    ...createFold(result, page),
   ];
 }
 
 /** Explains a failure on the student's own earlier labs, in a box above the report. */
-export function showOwnFailure(
-  result: PageResult,
-  { place, act }: Parameters<typeof showReport>[1],
-): void {
+export function showOwnFailure(result: PageResult, page: ReportPage): void {
+  const { place, act } = page;
   const report = find('report');
   const box = html(
     'section',
@@ -192,27 +206,24 @@ export function showOwnFailure(
       ' Your score is not affected.',
     ),
     ...createLines(splitReport(result.lines, place), act, result.failed[0]?.scenario),
-    ...createFold(result, place, act),
+    ...createFold(result, page),
   );
   report.querySelector('.own-failure')?.remove();
   report.prepend(box);
   report.scrollTop = 0;
 }
 
+export function showGraderError(message: string): void {
+  find('report').replaceChildren(html('p', { class: 'red', role: 'alert' }, message));
+}
+
 /**
- * @param result the grading result, or an error message
  * @param scope the name of what was graded, or '' for the whole lab
+ * @returns a summary for the status bar
  */
-export function showReport(
-  result: PageResult | string,
-  { guide, place, act }: { guide: Guide; place: ReportContext; act: Act },
-  scope: string,
-): void {
+export function showReport(result: PageResult, page: ReportPage, scope: string): string {
+  const { guide, place, act } = page;
   const report = find('report');
-  if (typeof result === 'string') {
-    report.replaceChildren(html('p', { class: 'red', role: 'alert' }, result));
-    return;
-  }
   guide.setFailureHints(result.failed[0]?.step ?? '', createFailureHints(result, place, act));
   // Label a partial score with its scope, so that it isn't mistaken for the whole lab's score.
   const score = result.lines.slice(-1).map((spans) =>
@@ -228,18 +239,16 @@ export function showReport(
   report.replaceChildren(
     html('div', { class: 'offers' }, ...buttons),
     ...createLines(lines, act, result.failed[0]?.scenario),
-    ...createFold(result, place, act),
+    ...createFold(result, page),
   );
+  if (result.testLines) addBelowLead(createFailedTests(result.testLines, page));
   report.scrollTop = 0;
   const lastLine = (lines.at(-1) ?? []).map(({ text }) => text).join('');
-  find('status').textContent = sumUp(result, lastLine);
+  return sumUp(result, lastLine);
 }
 
 /** Shows the first failure while grading continues. The final report replaces it. */
-export function showExplanation(
-  lines: PageResult['lines'],
-  { place, act }: Parameters<typeof showReport>[1],
-): void {
+export function showExplanation(lines: PageResult['lines'], { place, act }: ReportPage): void {
   const linkWords = createWordLinker();
   const rows = splitReport(lines, place).map((pieces) => createLine(pieces, act, linkWords));
   const report = find('report');

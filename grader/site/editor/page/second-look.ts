@@ -1,12 +1,15 @@
 /** Shows extended testing of a passing part (the "second look") in a box above the report. */
+import type { EditorLab } from '../editor-data.ts';
 import type { PageEvent, PageRequest, PageResult } from '../grading/page-grade.ts';
+import type { GradeSelection } from '../text/commands.ts';
 import type { SafeStorage } from '../work/safe-storage.ts';
 import { button, find, html } from './elements.ts';
+import type { Graded } from './results-state.ts';
 
-type Look = NonNullable<PageRequest['look']>;
+export type Look = NonNullable<PageRequest['look']>;
 
 /** Reads the last failing scenario and seed (stored as `7c-loss 189`), which are retried first. */
-export function readFoundSeed(storage: SafeStorage, lab: string): Record<string, number> {
+function readFoundSeed(storage: SafeStorage, lab: string): Record<string, number> {
   const [, scenario, seed] = /^(\S+) (\d+)$/.exec(storage.get(`found:${lab}`) ?? '') ?? [];
   return scenario ? { [scenario]: Number(seed) } : {};
 }
@@ -15,6 +18,27 @@ export function saveFoundSeed(storage: SafeStorage, lab: string, { grade }: Page
   const [row] = grade.rows;
   const text = row ? `${row.id} ${row.failure?.seed?.number}` : '';
   if (text !== (storage.get(`found:${lab}`) ?? '')) storage.set(`found:${lab}`, text);
+}
+
+/**
+ * Chooses the parts to test after a grade and its recheck: those that have just started to pass,
+ * and one in which the last look found a bug. Returns undefined if there are none.
+ */
+export function planLook(
+  storage: SafeStorage,
+  lab: EditorLab,
+  selection: GradeSelection,
+  results: readonly Graded[],
+): Look | undefined {
+  const earlier = readFoundSeed(storage, lab.id);
+  const green = results.flatMap(({ result }) => result.green);
+  const isDue = ({ id, scenarios, unscored }: EditorLab['parts'][number]): boolean => {
+    const hadBug = [...scenarios, ...unscored].some((scenario) => scenario in earlier);
+    const isSelected = id === (selection.part ?? id);
+    return isSelected && green.some((part) => part.id === id && (part.isNew || hadBug));
+  };
+  const parts = lab.parts.filter(isDue).map(({ id }) => id);
+  return parts.length > 0 ? { parts, earlier, bases: results.at(-1)?.result.bases } : undefined;
 }
 
 export class LookBox {

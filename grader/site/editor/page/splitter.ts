@@ -1,3 +1,6 @@
+import type { ViewSettings } from '../work/view-settings.ts';
+import { find } from './elements.ts';
+
 const [MIN_SHARE, MAX_SHARE, KEY_STEP] = [15, 80, 5];
 const KEY_SIGNS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
@@ -18,8 +21,10 @@ const [MIN_CODE, MAX_CODE] = [54, 72];
 /** The code pane shrinks this far if a failure's rule and question need the room. */
 const MIN_CODE_FOR_LEAD = 35;
 
-/** Resizes the pane below a splitter to fit its content, unless the user has moved the splitter. */
-export function fitSplitter(line: HTMLElement, pane: HTMLElement): void {
+/** Resizes the report's pane to fit its content, unless the user has moved the splitter. */
+export function fitReport(): void {
+  const line = find('above');
+  const pane = find('report');
   if (line.dataset['placed']) return;
   moveSplitter(line, MAX_CODE);
   const findShare = (height: number): number => {
@@ -32,17 +37,35 @@ export function fitSplitter(line: HTMLElement, pane: HTMLElement): void {
   moveSplitter(line, Math.max(least, findShare(pane.scrollHeight)));
 }
 
-/** Moves a splitter, unless the user has already moved it. */
-export function suggestShare(line: HTMLElement, share: number): void {
-  if (!line.dataset['placed']) moveSplitter(line, share);
+/** The side pane's width in percent. A run and the board need more room than text. */
+const SIDE_SHARES = { text: 33, run: 48, board: 54 } as const;
+
+/** Resizes the side pane for its open tab, unless the user has moved the splitter. */
+export function fitSidePane(): void {
+  const line = find('side');
+  const content = (['run', 'board'] as const).find((id) => !find(id).hidden) ?? 'text';
+  if (!line.dataset['placed']) moveSplitter(line, SIDE_SHARES[content]);
 }
 
-/** Lets the user move a splitter by dragging it or with the arrow keys. */
-export function listenToSplitter(line: HTMLElement): void {
+/**
+ * Lets the user move a splitter by dragging it or with the arrow keys, and remembers where it is.
+ * After a double click or Enter, the editor sizes the pane again.
+ */
+export function listenToSplitter(line: HTMLElement, layout: ViewSettings): void {
   const place = (share: number): void => {
     line.dataset['placed'] = 'true';
     moveSplitter(line, share);
+    layout.remember(line.id, line.ariaValueNow ?? undefined);
   };
+  const release = (): void => {
+    delete line.dataset['placed'];
+    layout.remember(line.id, undefined);
+    fitSidePane();
+    fitReport();
+  };
+  const saved = Number(layout.recall(line.id));
+  if (saved >= MIN_SHARE && saved <= MAX_SHARE) place(saved);
+  line.addEventListener('dblclick', release);
   line.addEventListener('pointerdown', (event) => {
     event.preventDefault();
     line.setPointerCapture(event.pointerId);
@@ -54,6 +77,7 @@ export function listenToSplitter(line: HTMLElement): void {
     place(100 * (isUpright ? (x - room.x) / room.width : (y - room.y) / room.height));
   });
   line.addEventListener('keydown', (event) => {
+    if (event.key === 'Enter') return release();
     const sign = KEY_SIGNS[event.key];
     if (sign === undefined) return;
     event.preventDefault();

@@ -13,7 +13,8 @@ import type { SourceError } from '../../../engine/base/source-error.ts';
 import { toTypeErrors } from '../../../engine/programs/type-diagnostics.ts';
 import type { Files } from '../editor-data.ts';
 import type { QueryResults, TypeQuery, Suggestion } from '../types/type-queries.ts';
-import { find, html, loadScript, openDialog } from './elements.ts';
+import { html, loadScript, openDialog } from './elements.ts';
+import { ErrorCount } from './error-count.ts';
 import { createSignatureTip } from './signature-tip.ts';
 
 const CHECK_AGAIN = StateEffect.define();
@@ -23,14 +24,17 @@ const createTypeBox = (type: string, comment: string): HTMLElement =>
 
 export class TypeHelp {
   /** Called to open a file at a line. Returns false if the editor doesn't have the file. */
-  onJump = (_path: string, _line: number): boolean => false;
+  onJump = (_path: string, _line: number, _column?: number): boolean => false;
   onReady = (): void => {};
+  readonly #entry: string;
   readonly #readFiles: () => Files;
-  readonly #status = find('types');
+  readonly #count = new ErrorCount(({ file, line, column }) => this.onJump(file, line, column));
   #worker: Worker | undefined;
   #loading: Promise<void> | undefined;
 
-  constructor(readFiles: () => Files) {
+  /** @param entry the path of the lab's `index.ts` */
+  constructor(entry: string, readFiles: () => Files) {
+    this.#entry = entry;
     this.#readFiles = readFiles;
   }
 
@@ -43,12 +47,18 @@ export class TypeHelp {
     view.dispatch({ effects: CHECK_AGAIN.of(null) });
   }
 
-  /** Returns the type errors in the lab's files that `entry` imports, given these contents. */
-  async findErrors(files: Files, entry: string): Promise<SourceError[]> {
+  /** Returns the type errors in the files that the lab's program imports, given these contents. */
+  async findErrors(files: Files): Promise<SourceError[]> {
     const all = { ...this.#readFiles(), ...files };
     await this.load();
-    const diagnostics = await this.#ask('diagnostics', entry, 0, undefined, all);
+    const diagnostics = await this.#ask('diagnostics', this.#entry, 0, undefined, all);
     return toTypeErrors(diagnostics ?? [], (file) => all[file] ?? '');
+  }
+
+  /** @returns undefined if the compiler couldn't be loaded, or failed */
+  async format(path: string, text: string): Promise<QueryResults['format'] | undefined> {
+    await this.load();
+    return this.#ask('format', path, 0, undefined, { ...this.#readFiles(), [path]: text });
   }
 
   createExtension(path: string): Extension {
@@ -79,7 +89,7 @@ export class TypeHelp {
   }
 
   async #start(): Promise<void> {
-    this.#status.textContent = 'Loading the type checker…';
+    this.#count.say('Loading the type checker…');
     try {
       // A page opened from `file:` can start a worker only from a blob.
       const program = await loadScript<() => void>('editor-types');
@@ -93,7 +103,7 @@ export class TypeHelp {
   }
 
   #giveUp(): void {
-    this.#status.textContent = 'Could not load the type checker';
+    this.#count.say('Could not load the type checker');
     this.#worker?.terminate();
     this.#worker = this.#loading = undefined;
   }
@@ -119,11 +129,12 @@ export class TypeHelp {
 
   async #check(path: string, view: EditorView): Promise<Diagnostic[]> {
     const { doc } = view.state;
-    const problems = await this.#ask('problems', path);
+    const [problems, labErrors] = await Promise.all([
+      this.#ask('problems', path),
+      this.#ask('labErrors', this.#entry),
+    ]);
     if (!problems || view.state.doc !== doc) return [];
-    const { length } = problems;
-    this.#status.textContent = `${length || 'No'} type error${length === 1 ? '' : 's'}`;
-    this.#status.classList.toggle('red', length > 0);
+    if (labErrors) this.#count.show(labErrors);
     return problems.map(({ from, to, message }) => ({
       from: Math.min(from, doc.length),
       to: Math.min(to, doc.length),

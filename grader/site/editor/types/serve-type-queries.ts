@@ -8,6 +8,7 @@ import {
 } from '../../../engine/programs/type-diagnostics.ts';
 import type { Files } from '../editor-data.ts';
 import { findSilentMistakes } from './find-silent-mistakes.ts';
+import { FORMAT, formatFile, toEdit } from './format-file.ts';
 import type { QueryResults, TypeQuery, Suggestion } from './type-queries.ts';
 
 type QueryHandlers = {
@@ -24,7 +25,6 @@ const PREFERENCES: ts.UserPreferences = {
   importModuleSpecifierEnding: 'js',
   quotePreference: 'single',
 };
-const FORMAT = { ...ts.getDefaultFormatCodeSettings('\n'), indentSize: 2, tabSize: 2 };
 
 /** Auto-imports are limited to the lab's own files (`./`), `#harness` and `#labN`. */
 const IMPORTABLE = /^(\.\/|#)/;
@@ -140,11 +140,7 @@ function findDetails(
   return {
     type: ts.displayPartsToString(found?.displayParts),
     comment: ts.displayPartsToString(found?.documentation),
-    edits: changes.map(({ span: { start, length }, newText }) => ({
-      from: start,
-      to: start + length,
-      insert: newText,
-    })),
+    edits: changes.map(toEdit),
   };
 }
 
@@ -162,6 +158,8 @@ const createHandlers = (
     const strict = checkProgram(service, file);
     return strict.length === 0 ? [] : keepSharedErrors(strict, checkProgram(lenient, file));
   },
+  labErrors: (file) => checkProgram(service, file),
+  format: (file) => formatFile(service, file),
   suggestions: (file, at) =>
     listEntries(service, file, at).map(({ entry: { name, kind, sortText }, module }) => ({
       label: name,

@@ -31,6 +31,10 @@ export type QueryResults = {
   readonly problems: readonly TypeProblem[];
   /** The errors in all of the lab's files that the file at `path` imports. */
   readonly diagnostics: readonly TypeDiagnostic[];
+  /** The errors in all files of the lab that `path` is in, as they are underlined. */
+  readonly labErrors: readonly TypeDiagnostic[];
+  /** The edits that format a file, or the line of the syntax error that prevents it. */
+  readonly format: { readonly edits: readonly Edit[] } | { readonly errorLine: number };
   readonly suggestions: readonly Suggestion[];
   readonly description: Description | undefined;
   readonly details: Details | undefined;
