@@ -10,11 +10,13 @@ const readFile = (file: string): string => fs.readFileSync(path.join(ROOT, file)
 /** Order matters: the small-screen and print styles come last so that they override the rest. */
 const STYLES = ['frame', 'text', 'pseudocode', 'answers', 'front-page', 'search', 'screens'];
 
-/** Concatenates the stylesheets, starting with the color palette shared with the run diagram. */
+/** Concatenates the stylesheets, starting with those that the run diagram shares with the site. */
 const readStyle = (): string =>
-  ['grader/viewer/page/colors.css', ...STYLES.map((name) => `grader/site/page/${name}.css`)]
-    .map(readFile)
-    .join('\n');
+  [
+    readFile('grader/viewer/page/colors.css'),
+    `.sample-failure { ${readFile('grader/viewer/page/run-diagram.css')} }`,
+    ...STYLES.map((name) => readFile(`grader/site/page/${name}.css`)),
+  ].join('\n');
 
 const SCRIPTS = ['site', 'search', 'reload'] as const;
 

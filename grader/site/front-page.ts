@@ -1,9 +1,9 @@
-/** The front page: a short description, the game's first level, a call to action, and the labs. */
-import { EXAMPLE_PAGE, type Chapter, type SitePage } from './course.ts';
+/** The front page: a short description, the game's first level, a sample failure, and the labs. */
+import { EXAMPLE_PAGE, readSource, type Chapter, type SitePage } from './course.ts';
 import { renderGame } from './game/game-page.ts';
 import { GAME_PAGE } from './game/level.ts';
 import { listLevels } from './game/programs.ts';
-import { html, type Html } from './html.ts';
+import { html, Html } from './html.ts';
 import { renderLabCards } from './lab-cards.ts';
 import { DESCRIPTION, type PageBody } from './page-layout.ts';
 import { findUnfinishedLab, findStepToShow } from '../engine/grading/lab-status.ts';
@@ -56,6 +56,18 @@ const PREREQUISITE = html`<p class="prerequisite">
   <a href="typescript.html">one page</a> will get you started.
 </p>`;
 
+/** A real report and its diagram. `npm test sample-failure -- --update` regenerates the file. */
+export const SAMPLE_FAILURE = 'grader/site/sample-failure.html';
+
+const renderSampleFailure = (): Html =>
+  html`<section class="sample">
+    <h2>When your code fails</h2>
+    <p>
+      The grader shrinks the failure to a short run. Here is its report on a bank that pays twice.
+    </p>
+    <div class="sample-failure">${new Html(readSource(SAMPLE_FAILURE))}</div>
+  </section>`;
+
 const MORE: readonly (readonly [file: string, text: string])[] = [
   ['workspace.html', 'Install it'],
   ['class.html', 'Teach it'],
@@ -97,6 +109,7 @@ export async function renderFrontPage(
           ${levels[0] && html`<a href="${GAME_PAGE}">Break it: all ${levels.length} levels</a>`}
         </p>
       </div>
+      ${renderSampleFailure()}
       <h2>The labs</h2>
       <div class="labs">${await renderLabCards(progress, chapters)}</div>
       ${renderMore(pages, repository)}`,

@@ -5,5 +5,6 @@ export const GENERATED_FILE_TESTS: string[] = [
   'grader/tests/commands/cli/bad-input/suites.test.ts',
   'grader/tests/commands/cli/explain.test.ts',
   'grader/tests/commands/cli/readme.test.ts',
+  'grader/tests/commands/site/sample-failure.test.ts',
   'grader/tests/programs/labs/digests/*.test.ts',
 ];
