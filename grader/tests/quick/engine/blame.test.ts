@@ -63,6 +63,8 @@ test('a scripted message is not called a fault', () => {
   const shrunkRun = { scriptFaults: [{ kind: 'forged', fault: 'm1' }] };
   const failure = { violation: {}, shrunkRun } as unknown as FailureDetails;
   expect(faultLines(failure, {}, STYLE)).toEqual(['  Scripted message: m1.']);
+  for (let n = 2; n <= 20; n++) shrunkRun.scriptFaults.push({ kind: 'forged', fault: `m${n}` });
+  expect(faultLines(failure, {}, STYLE)).toEqual(['  The scenario sent 20 scripted messages.']);
 });
 
 test("a run that wasn't shrunk lists the faults in its trace, and says if it's partial", () => {
