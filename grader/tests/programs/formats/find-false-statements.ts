@@ -62,11 +62,17 @@ const MESSAGE_FAULTS = {
   again: ({ type, copy }) => type === 'deliver' && copy > 0,
 };
 
+/** A report punctuates a fault's lists of nodes, and a trace doesn't. */
+const isFaultOf = ({ text }, fault) => {
+  const [plain, said] = [text, fault].map((one) => one.replaceAll(/,| and(?= )/g, ''));
+  return said.startsWith(plain);
+};
+
 /** A list that leaves out a fault would hide a cause of the failure. */
 function checkUnlisted(faults, events) {
   return events
     .filter(({ type, phase }) => type === 'fault' && phase === 'begin')
-    .filter(({ text }) => !faults.some(({ fault }) => fault.startsWith(text)))
+    .filter((event) => !faults.some(({ fault }) => isFaultOf(event, fault)))
     .map(({ text }) => `the fault "${text}" isn't listed`);
 }
 
@@ -75,7 +81,7 @@ function checkFaults(faults, events) {
   const unused = new Set(events);
   return faults.flatMap(({ kind, fault }) => {
     if (kind === 'network') return [];
-    const [, time] = /, at ([\d.]+) ms$/.exec(fault) ?? [];
+    const [, time, endTime] = /, at ([\d.]+) ms(?: until ([\d.]+) ms)?$/.exec(fault) ?? [];
     const isOnLink = ({ type, from, node, to }) =>
       fault.includes(
         ` from ${type === 'send' ? node : from} to ${type === 'deliver' ? node : to} `,
@@ -83,12 +89,17 @@ function checkFaults(faults, events) {
     const shows = (event) => {
       if (time === undefined) return MESSAGE_FAULTS[kind](event) && isOnLink(event);
       const isStart = event.type === 'fault' && event.phase === 'begin';
-      const isFault = isStart ? fault.startsWith(event.text) : event.forged;
+      const isFault = isStart ? isFaultOf(event, fault) : event.forged;
       return isFault && isSameTime(event.at, Number(time));
     };
     const event = events.find((one) => shows(one) && (kind === 'late' || unused.has(one)));
     if (kind !== 'late') unused.delete(event);
-    return event ? [] : `the fault "${fault}" doesn't occur`;
+    if (!event) return `the fault "${fault}" doesn't occur`;
+    const end = events
+      .slice(events.indexOf(event))
+      .find(({ id, text, phase }) => phase === 'end' && id === event.id && text === event.text);
+    const isRight = isSameTime(end?.at ?? event.at, Number(endTime ?? time ?? event.at));
+    return isRight ? [] : `the fault "${fault}" ends at ${end?.at}`;
   });
 }
 

@@ -59,6 +59,19 @@ test('a fault has the time at which it began in the replay, and is omitted if it
   ]);
 });
 
+test('with or without a script, a fault that is over has its end', () => {
+  const fault = { kind: 'halves', groups: [['n3'], ['n4', 'n5', 'n2']] };
+  const steps = [{ at: 5, action: { do: 'begin', id: 's1', fault } }];
+  const begin = { type: 'fault', at: 5, id: 's1', phase: 'begin', text: 'cut n3 from n4 n5 n2' };
+  const tail = [begin, { ...begin, at: 15, phase: 'end' }];
+  expect(describeFaults({ steps }, tail)).toEqual([
+    { kind: 'halves', fault: 'cut n3 from n4, n5 and n2, at 5 ms until 15 ms' },
+  ]);
+  expect(faultLines({ violation: {}, trace: { tail, eventCount: 2 } }, {}, STYLE)).toEqual([
+    expect.stringMatching(/, at 5 ms until 15 ms\.$/),
+  ]);
+});
+
 test('a scripted message is not called a fault', () => {
   const shrunkRun = { scriptFaults: [{ kind: 'forged', fault: 'm1' }] };
   const failure = { violation: {}, shrunkRun } as unknown as FailureDetails;
