@@ -40,6 +40,16 @@ const countValues = ({ lines }: FunctionRun): number => lines.filter(({ values }
 const findLongest = (runs: readonly FunctionRun[]): FunctionRun | undefined =>
   runs.toSorted((a, b) => countValues(b) - countValues(a))[0];
 
+/**
+ * If a reply resumed a function that changed nothing and returned a value, finds the caller that
+ * was waiting for that value, since it decides what to do with the reply.
+ */
+function findWaitingCaller({ cause }: Turn, runs: readonly FunctionRun[]): FunctionRun | undefined {
+  const [wrapper, caller] = runs.filter(({ isResumed }) => isResumed);
+  if (!cause || !wrapper || wrapper.writes.some(({ isMinor }) => !isMinor)) return undefined;
+  return wrapper.results.some((result) => result !== 'undefined') ? caller : undefined;
+}
+
 type ShownCode = Pick<CodeExcerpt, 'main' | 'frames'>;
 
 const listShown = ({ main, frames }: ShownCode): readonly FunctionRun[] => (main ? [main] : frames);
@@ -63,9 +73,9 @@ function createExcerpt(
     .filter(({ lines }) => lines.length > 1)
     .slice(0, onStack.length > 0 ? 1 : 2);
   // A `probe` event is a call to the course's code, such as `apply`, so show the calling line.
-  const caller = onStack.find(
-    ({ funcIndex }) => effect?.type === 'probe' && funcIndex === effect.stack[0]?.funcIndex,
-  );
+  const isCaller = ({ funcIndex }: FunctionRun): boolean =>
+    effect?.type === 'probe' && funcIndex === effect.stack[0]?.funcIndex;
+  const caller = onStack.length > 0 ? onStack.find(isCaller) : findWaitingCaller(turn, runs);
   const main =
     frames.length > 0 ? undefined : (caller ?? findLongest([...onStack, ...handlers]) ?? runs[0]);
   const action = onStack.length > 0 && effect?.type !== 'probe' ? effect?.verb : undefined;

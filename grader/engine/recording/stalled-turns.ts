@@ -1,4 +1,5 @@
 /** Finds what a node was doing while it made no progress. A *turn* is its handling of one event. */
+import { groupBy } from '../base/group-by.ts';
 import { findTurnsAt, type ViolationEvidence } from './evidence.ts';
 import type { ProbeSite, Recording, Turn } from './recording.ts';
 
@@ -22,12 +23,13 @@ const listSites = (recording: Recording, { visits }: Turn): ProbeSite[] =>
 const isLoopPass = (sites: readonly ProbeSite[]): boolean =>
   sites[0]?.kind === 'resume' && sites.some(({ kind }) => kind === 'wait');
 
-/** A turn is recent if it's in the stall's second half, or this close to the violation. */
+/** A turn of the stall is recent if it's in the second half, or this close to the violation. */
 const MIN_RECENT_MS = 1000;
 
 /**
- * Returns the last pass through a loop that the stalled node is still running, and then the longest
- * of its recent turns of any kind. If it has gone quiet, returns its last turn.
+ * Returns the last pass through a loop that the stalled node is still running, then the longest of
+ * its other recent turns, and then its last turn after each `await`. If it has gone quiet, its last
+ * turn comes first.
  */
 export function findStalledTurns(recording: Recording, violation: ViolationEvidence): Turn[] {
   const latestFirst = recording.turns
@@ -36,12 +38,18 @@ export function findStalledTurns(recording: Recording, violation: ViolationEvide
     .filter(({ sites }) => sites.length > 0)
     .toReversed();
 
-  const duration = violation.at - (violation.proof[0]?.at ?? 0);
-  const since = violation.at - Math.max(MIN_RECENT_MS, duration / 2);
-  const recent = latestFirst.filter(({ turn }) => turn.at >= since);
+  const start = violation.proof[0]?.at ?? 0;
+  const recentMs = Math.max(MIN_RECENT_MS, (violation.at - start) / 2);
+  const recent = latestFirst.filter(
+    ({ turn }) => turn.at >= Math.max(start, violation.at - recentMs),
+  );
 
   // A loop that has no effects is probably just polling.
   const loop = recent.find(({ turn, sites }) => isLoopPass(sites) && turn.effects.length > 0);
-  const [longest] = recent.toSorted((a, b) => b.sites.length - a.sites.length);
-  return [loop, longest ?? latestFirst[0]].flatMap((found) => found?.turn ?? []);
+  const [longest] = recent
+    .filter(({ sites }) => sites[0] !== loop?.sites[0])
+    .toSorted((a, b) => b.sites.length - a.sites.length);
+  const resumes = latestFirst.filter(({ sites }) => sites[0]?.kind === 'resume');
+  const lastResumes = [...groupBy(resumes, ({ sites }) => sites[0]).values()].map(([last]) => last);
+  return [loop, longest ?? latestFirst[0], ...lastResumes].flatMap((found) => found?.turn ?? []);
 }

@@ -129,3 +129,47 @@ test('an excerpt lists a helper even if an earlier excerpt ran the same lines', 
   ];
   expect(select(steps).helpers).toEqual([['setBallot'], ['setBallot']]);
 });
+
+test('a stall shows what ran during it, even if earlier code is longer', () => {
+  const steps = [
+    { node: 'n1', name: 'campaign', visits: visiting(0, 1) },
+    { node: 'n1', name: 'helper' },
+    { node: 'n1', name: 'stepDown' },
+  ];
+  const { report } = select(steps, { isStuck: true }, 9, [{ node: 'n1', at: 2 }]);
+  expect(report[0]).toBe('stepDown');
+});
+
+test('the code that threw comes before a restart at the same instant', () => {
+  const steps = [
+    { node: 'n1', name: 'start', cause: { event: 'restart', text: 'n1 restarts' } },
+    { node: 'n1', name: 'write', at: 0, effects: causing('thrown', 'bug', 0) },
+  ];
+  const proof = [{ node: 'n1', at: 0, event: 'restart' }];
+  expect(select(steps, {}, 0, proof).report).toEqual(['write', 'start']);
+});
+
+test('the code that sent a result comes before the client that returned it', () => {
+  const steps = [
+    { node: 'server', name: 'onGet' },
+    { node: 'n1', name: 'get', sender: 0, effects: causing('result', 'return', 1) },
+  ];
+  expect(select(steps).report).toEqual(['onGet', 'get']);
+});
+
+test.each([
+  { site: { kind: 'return', label: 'returns', isResult: true }, shown: 'heartbeat' },
+  { site: { kind: 'statement', isWrite: true }, shown: 'send' },
+])('a function that only passes on a reply gives way to its caller: %j', ({ site, shown }) => {
+  const sites = [{ kind: 'resume' }, site, { kind: 'resume', funcIndex: 1 }].map((one) => ({
+    funcIndex: 0,
+    line: 1,
+    ...one,
+  }));
+  const visits = visiting(0, 1, 2).map((visit) => ({ ...visit, values: ['{success: false}'] }));
+  const steps = [
+    { node: 'n1', name: 'send', visits: [] },
+    { node: 'n1', name: 'heartbeat', visits, cause: { event: 'e', text: 'n1 ← n2' } },
+  ];
+  expect(select(steps, { sites }).report).toEqual([shown]);
+});
