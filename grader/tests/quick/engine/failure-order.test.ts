@@ -65,6 +65,12 @@ test('for the same rule, the shorter run comes first, even from a swarm', () => 
   expect(firstOf(story, swarm)).toBe('3b-swarm');
 });
 
+test("a short story with many seeds doesn't rank below a longer swarm", () => {
+  const story = { id: '3b-story', rule: 'commit-majority', seeds: 144, events: 100 };
+  const swarm = { id: '3b-swarm', rule: 'commit-majority', seeds: findLab('lab3').seeds.swarm };
+  expect(firstOf({ ...swarm, events: 900 }, story)).toBe('3b-story');
+});
+
 test('a cause found by a swarm comes before its effect in a story', () => {
   const story = { id: '3b-story', rule: 'makes-progress', seeds: 8 };
   const swarm = { id: '3b-swarm', rule: 'commit-majority', seeds: 20 };

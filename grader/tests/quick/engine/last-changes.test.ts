@@ -217,6 +217,20 @@ test('Lab 6 shows the first message that carried a value, but no repeats', async
   ]);
 });
 
+test('Lab 6 shows the merge that changed a counter, although only a number differs', async () => {
+  const increment = { kind: 'increment', key: 'likes', by: -27 };
+  const events = [
+    event(0, 'n2', 'start'),
+    event(1, 'n2', 'invoke', { method: 'write', args: [increment, null] }),
+    ...save(2, 'n2', { tallies: [['likes', -26]] }),
+    ...save(9, 'n2', { tallies: [['likes', 1]] }),
+  ];
+  const { proof, ...lost } = violate('spreads', 'n2', 30, 'n2 counts 1.');
+  const cited = [{ at: 1, node: 'n2', text: 'increments' }, ...proof];
+  const rows = await listRows('lab6', { ...lost, proof: cited }, events);
+  expect(rows.at(-1)).toMatch(/^10 n2 saves .*-26→1 \(its last change\)$/);
+});
+
 test('an error without a line shows the call that its node was handling', async () => {
   const read = event(4, 'n1', 'invoke', { method: 'read', args: [{ key: '__proto__' }, null] });
   const thrown = {
