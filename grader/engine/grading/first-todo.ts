@@ -4,14 +4,16 @@ import { isTodoOf } from '../programs/count-todos.ts';
 import type { GradedScenario } from './score.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
-/** Matches `export function may(` and `export const may = `. */
-const FUNCTION = /^(?:export )?(?:async )?(?:function|const) (\w+)/;
+/** Matches `export function may(`, `export const may = ` and a nested `  function may(`. */
+const FUNCTION = /^(?:export )?(?:async )?(?:function|const) (\w+)|^ +(?:async )?function (\w+)/;
 /** Matches `  async may(`, `  may<T extends Term>(` and `  may(ballot: Ballot): boolean {`. */
 const METHOD =
   /^ +async (\w+)[<(]|^ +(?!(?:if|for|while|switch)\()(\w+)(?:<\w+ extends|\(.*(?<!=>) \{$)/;
 
 const findDeclaredName = (line: string): string | undefined =>
   (FUNCTION.exec(line) ?? METHOD.exec(line))?.slice(1).find(Boolean);
+
+const countIndent = (line: string): number => line.length - line.trimStart().length;
 
 /** `above` is the enclosing function's body up to the `todo`, without comments. */
 type Todo = Omit<SourceLocation, 'file'> & { readonly above: string };
@@ -21,7 +23,11 @@ export function findTodos(text: string, step: string): Todo[] {
   const lines = text.split(/\r?\n/);
   return lines.flatMap((line, index) => {
     if (!isTodoOf(line, step)) return [];
-    const start = lines.slice(0, index + 1).findLastIndex(findDeclaredName);
+    // A declaration that is indented as far as the `todo` has already ended.
+    const encloses = (one: string): boolean => one === line || countIndent(one) < countIndent(line);
+    const start = lines
+      .slice(0, index + 1)
+      .findLastIndex((one) => encloses(one) && findDeclaredName(one));
     const above = lines.slice(start + 1, index).join('\n');
     const name = findDeclaredName(lines[start] ?? '') ?? '';
     const column = line.indexOf('todo(') + 1;

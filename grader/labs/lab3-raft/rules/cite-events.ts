@@ -24,5 +24,7 @@ export const citeTermArrival = ({ term, source }: ReceivedTerm): Evidence =>
 export const citeVoteAtStart = (server: ServerState): Evidence =>
   server.citeStart(`starts; its disk says: ${describeDiskVote(server.diskAtStart)}`);
 
-export const citeLogAtStart = (server: ServerState): Evidence =>
-  server.citeStart(`starts with ${describeLogEnd(server.diskAtStart.view)} on disk`);
+export function citeLogAtStart(server: ServerState): Evidence {
+  const { term, view } = server.diskAtStart;
+  return server.citeStart(`starts with ${describeLogEnd(view)}${term > 0 ? ' on disk' : ''}`);
+}

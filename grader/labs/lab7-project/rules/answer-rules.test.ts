@@ -107,3 +107,8 @@ describeRule(
     ],
   ],
 );
+
+test("a get that returns undefined isn't shown as returning null", () => {
+  const run = new HandWrittenCalls().put('n1', 'a').ask('n2', 'get', 'x').answerNothing('n2');
+  expect(run.violations[0]?.proof.at(-1)?.text).toBe('get("x") → undefined');
+});

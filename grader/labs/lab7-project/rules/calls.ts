@@ -18,4 +18,6 @@ export const describeAnswer = (method: string, value: Plain): string =>
   method === 'put' ? 'done' : quote(value);
 
 export const proveCall = (call: Pick<RecordedCall, 'asked' | 'answered'>): Evidence[] =>
-  citeCall(call, ({ method, value }) => describeAnswer(method, value));
+  citeCall(call, ({ method, value, isVoid }) =>
+    isVoid && method !== 'put' ? 'undefined' : describeAnswer(method, value),
+  );

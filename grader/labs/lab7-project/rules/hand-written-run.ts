@@ -32,6 +32,13 @@ export class HandWrittenCalls extends HandWrittenRun {
     return this.emit({ type: 'return', node, life: this.life(node), ...call, value });
   }
 
+  /** Answers with `undefined`, as a call that has timed out might. */
+  answerNothing(node: NodeId): this {
+    const call = this.#open.get(node) ?? { call: -1, method: '' };
+    const result = { value: null, isVoid: true } as const;
+    return this.emit({ type: 'return', node, life: this.life(node), ...call, ...result });
+  }
+
   put(node: NodeId, value: string, key = 'x'): this {
     return this.ask(node, 'put', key, value).answer(node);
   }

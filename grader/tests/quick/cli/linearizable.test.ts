@@ -34,7 +34,7 @@ test('each history gets a line with its actual and expected verdicts', async () 
   expect(lines).toEqual([
     expect.stringMatching(/^✓ lost {2}linearizable +as expected {2}[\d.]+ ms$/),
     expect.stringMatching(
-      /^✓ stale {2}not linearizable +as expected .* found nothing, but client 0 had written/,
+      /^✓ stale {2}not linearizable +as expected .* read null, but client 0 had written/,
     ),
     '2 of 2 histories as expected',
   ]);

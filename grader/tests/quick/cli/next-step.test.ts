@@ -99,6 +99,13 @@ test('a part that is complete for the first time says what comes next', () => {
   ]);
 });
 
+test("a student isn't told to write the step whose failure the report explains", () => {
+  const grade = { ...gradeWith(['pass', 'fail'], 'A'), explainedStep: 'B1' };
+  expect(nextStepLines(grade, style).slice(2)).toEqual([
+    'A1 ✓  A2 ✓  A3 ✓  A4 ✓  A5 ✓  B1 call IDs ← you are here',
+  ]);
+});
+
 test.each([
   ['lab1', 'B', 'Do you know why it works? Try questions 1.2 and 1.3: notes/questions.md#lab-1'],
   ['lab5', 'B', 'Do you know why it works? Try questions 5.2 to 5.4: notes/questions.md#lab-5'],

@@ -53,7 +53,7 @@ test('a read that overlaps a write may return the old or the new value', () => {
 test('a read that starts after a write returns must see it', () => {
   expect(check(c1.put([1, 2], 'a'), c2.get([3, 4], null))).toEqual({
     status: 'no',
-    reason: 'c2 found nothing, but c1 had written "a" before c2\'s call began.',
+    reason: 'c2 read null, but c1 had written "a" before c2\'s call began.',
     core: [0, 1],
     blind: [],
   });
@@ -73,10 +73,26 @@ test('a value that was read cannot disappear again', () => {
 
 test('a value cannot be read before its write starts', () => {
   expect(check(c2.get([1, 2], 'a'), c1.put([3, 4], 'a'))).toMatchObject({
-    reason: 'c2 found "a" before c1 began to write it.',
+    reason: 'c2 read "a" before c1 began to write it.',
   });
   expect(check(c2.get([1, 2], 'a'))).toMatchObject({
-    reason: 'c2 found "a", which was never written.',
+    reason: 'c2 read "a", which was never written.',
+  });
+});
+
+test("a cas that ran twice isn't said to have found a value that was never written", () => {
+  expect(check(c1.cas([1, 2], [null, 'a'], { answer: 'a' }))).toMatchObject({
+    reason: 'c1\'s cas found "a", which only that same call writes.',
+  });
+  expect(check(c1.cas([1, 2], [null, 'a'], { answer: 'b' }))).toMatchObject({
+    reason: 'c1 found "b", which was never written.',
+  });
+});
+
+test('two reads by one client are described in order', () => {
+  const writes = [c1.put([1, 2], 'a'), c2.put([1, 2], 'b')];
+  expect(check(...writes, c3.get([3, 4], 'a'), c3.get([5, 6], 'b'))).toMatchObject({
+    reason: 'c3 read "a" and then "b", which no order of the calls explains.',
   });
 });
 
@@ -141,7 +157,7 @@ test('a pending append is inferred from later reads', () => {
   const appends = [c1.append([1, 9], 'v1.'), c2.append([1, 9], 'v2.')];
   expect(check(...appends, c3.get([10, 11], 'v2.v1.'))).toEqual(order(1, 0, 2));
   expect(check(...appends, c3.get([10, 11], 'v2.'))).toMatchObject({
-    reason: 'c3 found "v2.", but c1 had appended "v1." before c3\'s call began.',
+    reason: 'c3 read "v2.", but c1 had appended "v1." before c3\'s call began.',
   });
   expect(check(...appends, c3.get([2, 3], 'v1.'), c3.get([4, 5], 'v2.v1.')).status).toBe('no');
 });

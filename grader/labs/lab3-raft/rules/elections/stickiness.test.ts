@@ -30,6 +30,13 @@ test('a refusal that adopts the term is neither excused nor explained as stickin
   expect(explainRefusal(run)).not.toContain('leader');
 });
 
+test("a refusal doesn't mention the disk of a server that has saved nothing", () => {
+  const run = new HandWrittenRaftRun();
+  run.reply(run.deliver(run.requestVote('n3', 'n2', 1)), createVoteRefusal(1));
+  const refusal = run.at(2000).violations.find(({ rule }) => rule === 'grants-vote');
+  expect(refusal?.proof.at(-1)?.text).toBe('refuses the vote');
+});
+
 test.each([1, undefined])(
   'a leader that replies with term %s leads until it is rejected',
   (term) => {
