@@ -64,19 +64,18 @@ export function lastPrintLine(failure: FailureDetails, { width }: TerminalStyle)
   });
 }
 
-/** Shows the latest prints, and the command that shows the rest. */
+/** Shows the latest prints, and the command that shows more. */
 export function lastPrintLines(failure: FailureDetails, style: TerminalStyle): string[] {
   const { shown, node, isCutOff, isPartial } = findRecentPrints(failure);
   if (shown.length === 0) return [];
   const title = isPartial ? 'Some printed lines' : 'Last printed lines';
   const who = node === undefined ? '' : ` of ${node}`;
   const command = failure.savedPath ? `npm run replay ${failure.savedPath}` : failure.replay;
-  const label = isPartial ? '    More prints: ' : '    All prints: ';
   return [
     `  ${title}${who}:`,
     ...shown.flatMap((print) => printRow(print, style)),
     ...(isCutOff ? wrapText(CUT_OFF, style.width, '    ') : []),
-    ...(command ? commandLines(label, command, style.width) : []),
+    ...(command ? commandLines('    More prints: ', command, style.width) : []),
   ];
 }
 

@@ -14,8 +14,8 @@ export type TraceSelection = {
   readonly focus?: (event: TraceEvent) => boolean;
   /** Events to show even if they are outside `around` or don't match `focus`. */
   readonly pins?: (event: TraceEvent) => boolean;
-  /** Show every print, without counting it toward `around`. */
-  readonly showsAllPrints?: boolean;
+  /** Show every print, or every one in the window, without counting it toward `around`. */
+  readonly showsAllPrints?: boolean | 'in-window';
   /** Before this time, the trace contains only some of the run's events. */
   readonly completeFrom?: Millis;
 };
@@ -111,17 +111,31 @@ function selectWindow(items: readonly TimelineEvent[], selection: TraceSelection
   const isExtra = ({ event }: TimelineEvent) => selection.showsAllPrints && event.type === 'say';
   const counted = candidates.filter((item) => !isExtra(item));
   const kept = new Set(selectAround(counted, around, selection));
-  return candidates.filter((item) => isExtra(item) || kept.has(item));
+  // Go by position rather than by time, since a handler's prints precede the events that it causes.
+  const [start, end] = findWindow(counted, around);
+  const [first, last] = [counted[start - 1], counted[end]].map((item) =>
+    item ? candidates.indexOf(item) : undefined,
+  );
+  const isPrintShown = (i: number): boolean =>
+    selection.showsAllPrints === true || (i > (first ?? -1) && i < (last ?? Infinity));
+  return candidates.filter((item, i) => (isExtra(item) ? isPrintShown(i) : kept.has(item)));
+}
+
+type Around = NonNullable<TraceSelection['around']>;
+
+/** Returns the index of the window's first event, and of the first event after the window. */
+function findWindow(items: readonly TimelineEvent[], around: Around): [start: number, end: number] {
+  const firstLater = items.findIndex(({ event }) => event.at > around.at);
+  const center = firstLater < 0 ? items.length : firstLater;
+  return [center - around.before, center + around.after];
 }
 
 function selectAround(
   candidates: readonly TimelineEvent[],
-  around: NonNullable<TraceSelection['around']>,
+  around: Around,
   selection: TraceSelection,
 ): TimelineEvent[] {
-  const firstLater = candidates.findIndex(({ event }) => event.at > around.at);
-  const center = firstLater < 0 ? candidates.length : firstLater;
-  const [start, end] = [center - around.before, center + around.after];
+  const [start, end] = findWindow(candidates, around);
   const isInWindow = (i: number): boolean => i >= start && i < end;
   const burstKeys = candidates.map(({ event }) => `${'node' in event && event.node} ${event.at}`);
   const isAmidBurst = (i: number): boolean =>

@@ -27,13 +27,18 @@ test('a report has the last prints, and a piped replay has each line once', asyn
   expect(report).toMatch(/Last print of c1, at .*: DEBUG 59 .*…\n\n/);
   const { out: verbose } = await course.run(['grade', '1a-first-call', '--verbose']);
   expect(verbose).toMatch(/Last printed lines of c1:\n.*DEBUG 57.*\n.*DEBUG 58.*\n.*DEBUG 59/);
-  expect(verbose).toContain(`All prints: npm run replay ${SAVED}`);
-  for (const flags of [[], ['--list']]) {
+  expect(verbose).toContain(`More prints: npm run replay ${SAVED}`);
+  for (const flags of [['--from', '0'], ['--list']]) {
     const { out } = await course.run(['replay', SAVED, ...flags]);
     expect(grep(out).map((line) => line.includes('END”'))).toEqual(Array(60).fill(true));
     expect(out.match(/“second line”/g)).toHaveLength(60);
     expect(out).toMatch(/DEBUG module.*DEBUG start/s);
   }
+
+  const { out: near } = await course.run(['replay', SAVED]);
+  expect(grep(near).at(-1)).toContain('DEBUG 59 ');
+  expect(grep(near).length).toBeGreaterThan(15);
+  expect(near).not.toMatch(/DEBUG (module|start|0 )/);
 });
 
 test('a report has the prints of an event that hangs', async () => {
