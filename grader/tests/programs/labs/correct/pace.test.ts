@@ -66,11 +66,12 @@ describe.each(Object.keys(PACES).filter((id) => isTested(id)))('%s', (id) => {
 
   test.each([
     ['3b-agreement', /later n\d has applied only .* the limit is 1500 ms\./],
-    ['3b-late-commit', /later it has applied only .* the limit is 1500 ms\./],
+    ['3b-late-commit', /last waited 1600 ms for n1 to apply .* allows 1500 ms/],
     ['3d-in-order', /the limit is 1500 ms, extended to [\d.]+ ms for a slow clock/],
   ])('%s names the limit that a slower program misses', async (only, text) => {
     const entry = writeProgram(lab, { apply: 4000 });
     const { rows } = await finishGrade(grade({ target: { lab }, entry, only }, pool));
-    expect(rows[0].failure.violation.text).toMatch(text);
+    const { failure } = rows[0];
+    expect(failure.violation?.text ?? failure.text).toMatch(text);
   });
 });
