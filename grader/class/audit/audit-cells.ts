@@ -5,7 +5,7 @@
 import { quote } from '../submission/items.ts';
 import { readNumber, showKey } from '../tables/cells.ts';
 import { isPlaceholder, isSameGrade, stripStatus } from '../tables/statuses.ts';
-import type { GradingSession } from '../term/open-session.ts';
+import type { GradingSession } from '../term/grading-session.ts';
 import type { AuditedCell } from './read-cells.ts';
 
 export type RunInputs = {

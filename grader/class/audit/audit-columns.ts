@@ -5,7 +5,7 @@ import { findTitle, isSameName } from '../tables/gradebook-column.ts';
 import { hasColumnId, pairColumns } from '../tables/pair-columns.ts';
 import { isPlaceholder, isSameGrade } from '../tables/statuses.ts';
 import type { GradeItem } from '../term/grade-items.ts';
-import type { GradingSession } from '../term/open-session.ts';
+import type { GradingSession } from '../term/grading-session.ts';
 import type { AuditedCell } from './read-cells.ts';
 
 export type ColumnInputs = {

@@ -6,7 +6,7 @@ import type { Decision } from '../people/decision.ts';
 import { findNamedStudents, type Decisions } from '../people/decisions.ts';
 import { simplifyColumn, type Override } from '../people/overrides.ts';
 import { quote } from '../submission/items.ts';
-import { hasOwnDecisions } from '../tables/class-files.ts';
+import { relativeToTable, hasOwnDecisions } from '../tables/class-files.ts';
 import { matchGradebookColumns } from '../tables/gradebook-column.ts';
 import type { ClassGrades, StudentGrade } from '../term/compute-grades.ts';
 import { appliesTo } from '../term/find-overrides.ts';
@@ -21,7 +21,7 @@ import {
 } from '../term/lateness.ts';
 import { digestOf } from '../term/ledger.ts';
 import { listHiddenItems } from '../term/move-grades.ts';
-import { relativeToTable, type GradingSession } from '../term/open-session.ts';
+import type { GradingSession } from '../term/grading-session.ts';
 import { listTitles } from '../term/place-columns.ts';
 
 export type DecisionInputs = {

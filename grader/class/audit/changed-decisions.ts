@@ -2,7 +2,8 @@
 import type { Decisions } from '../people/decisions.ts';
 import { appliesTo, type TableColumn } from '../term/find-overrides.ts';
 import { digestOf } from '../term/ledger.ts';
-import { relativeToTable, type GradingSession } from '../term/open-session.ts';
+import type { GradingSession } from '../term/grading-session.ts';
+import { relativeToTable } from '../tables/class-files.ts';
 
 function hashRows(decisions: Decisions, column: TableColumn): string {
   const rows = decisions.overrides

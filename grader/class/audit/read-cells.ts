@@ -7,7 +7,7 @@ import { isPointsPossible } from '../people/roster.ts';
 import { readCell, readNumber } from '../tables/cells.ts';
 import { splitCsv } from '../tables/csv.ts';
 import type { StudentRecord } from '../term/ledger.ts';
-import type { GradingSession } from '../term/open-session.ts';
+import type { GradingSession } from '../term/grading-session.ts';
 import type { RowSnapshot } from '../term/table-snapshot.ts';
 import type { WrittenTable } from '../term/table-writer.ts';
 

@@ -53,3 +53,7 @@ export function describeLayout(roster: Roster | undefined, graded?: number): Lay
     columns.flatMap((column) => (column === graded ? [] : (keys[column] ?? [])));
   return { roster: keys, ids: pick(known), name: pick(name), others: pick(others) };
 }
+
+/** Returns the key for a new column appended after the roster's columns. */
+export const addedColumnKey = (roster: Roster | undefined, name: string): string =>
+  listKeys([...(roster?.header ?? ['student']), name]).at(-1) ?? '';

@@ -26,7 +26,7 @@ type Setup = {
   readonly title?: string | undefined;
 };
 
-type PlacedColumns = {
+export type PlacedColumns = {
   readonly pairs: ColumnPairs;
   readonly columns: readonly TableColumn[];
   readonly otherColumns: readonly TableColumn[];

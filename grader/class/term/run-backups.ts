@@ -12,7 +12,7 @@ import {
 import { writeWithLedger } from './ledger-file.ts';
 import { digestOf, type Ledger } from './ledger.ts';
 import { markBackups, removeMark } from './mark-backups.ts';
-import type { GradingSession } from './open-session.ts';
+import type { GradingSession } from './grading-session.ts';
 
 /** Hashes a run's assignments, flags and submissions. */
 function identifyRun({ columns, ledger }: GradingSession): string {

@@ -7,7 +7,7 @@ import {
 } from '../../../class/download/parse-time.ts';
 import { findPlatformTime, isBefore } from '../../../class/term/lateness.ts';
 import type { LatePolicy } from '../../../class/term/ledger.ts';
-import type { GradingSession } from '../../../class/term/open-session.ts';
+import type { GradingSession } from '../../../class/term/grading-session.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import { isInDownload } from './summary.ts';
 

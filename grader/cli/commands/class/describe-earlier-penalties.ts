@@ -5,7 +5,7 @@ import { showKey } from '../../../class/tables/cells.ts';
 import { parseMoment } from '../../../class/download/parse-time.ts';
 import type { ClassGrades, StudentGrade } from '../../../class/term/compute-grades.ts';
 import type { LatePolicy } from '../../../class/term/ledger.ts';
-import type { GradingSession } from '../../../class/term/open-session.ts';
+import type { GradingSession } from '../../../class/term/grading-session.ts';
 import { groupBy } from '../../../engine/base/group-by.ts';
 import { isInDownload, listLabels, showDownload } from './summary.ts';
 

@@ -10,7 +10,7 @@ import { quote } from '../../../class/submission/items.ts';
 import { showKey } from '../../../class/tables/cells.ts';
 import { groupBy } from '../../../engine/base/group-by.ts';
 import { listLabels, showDownload } from './summary.ts';
-import type { GradingSession } from '../../../class/term/open-session.ts';
+import type { GradingSession } from '../../../class/term/grading-session.ts';
 
 /** Says that the restore was noticed. Printed before grading. */
 export function describeRestore({ restore, files }: GradingSession): string[] {

@@ -12,6 +12,7 @@ import { recallAssignments, type RecalledAssignments } from './recall-assignment
 import { recordAssignments } from './record-assignments.ts';
 import type { NamedFiles } from './summary.ts';
 import {
+  relativeToTable,
   explainFailedWrite,
   findUnreadDecisions,
   type ClassFiles,
@@ -20,12 +21,8 @@ import { readLedger } from '../../../class/term/ledger-file.ts';
 import { listBackups } from '../../../class/term/backups.ts';
 import { findRestore } from '../../../class/term/find-restore.ts';
 import { nameTarget } from '../../../class/term/grade-items.ts';
-import {
-  openSession,
-  relativeToTable,
-  type GradingSession,
-  type SessionRequest,
-} from '../../../class/term/open-session.ts';
+import type { GradingSession, SessionRequest } from '../../../class/term/grading-session.ts';
+import { openSession } from '../../../class/term/open-session.ts';
 import type { Flags } from '../declarations/index.ts';
 
 /** Reads the table's journal, ledger and decisions file. @throws UsageError */

@@ -6,7 +6,7 @@ import type { Journal } from '../../../class/grading/journal.ts';
 import type { Roster } from '../../../class/people/roster.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { showKey, type Cells } from '../../../class/tables/cells.ts';
-import type { ClassFiles } from '../../../class/tables/class-files.ts';
+import { relativeToTable, type ClassFiles } from '../../../class/tables/class-files.ts';
 import { locateColumns } from '../../../class/term/follow-columns.ts';
 import {
   hashVersion,
@@ -24,7 +24,6 @@ import {
   type Ledger,
   type SavedSuite,
 } from '../../../class/term/ledger.ts';
-import { relativeToTable } from '../../../class/term/open-session.ts';
 import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
 import { UsageError } from '../../../engine/base/usage-error.ts';
 import type { CustomSuite } from '../../../engine/suites/load-suite.ts';

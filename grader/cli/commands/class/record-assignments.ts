@@ -1,7 +1,7 @@
 import type { Cells } from '../../../class/tables/cells.ts';
 import type { TableColumn } from '../../../class/term/find-overrides.ts';
 import { hashVersion, nameTarget, type GradeItem } from '../../../class/term/grade-items.ts';
-import type { GradingSession } from '../../../class/term/open-session.ts';
+import type { GradingSession } from '../../../class/term/grading-session.ts';
 import type { RecalledAssignments } from './recall-assignments.ts';
 
 type Target = RecalledAssignments['targets'][number];
