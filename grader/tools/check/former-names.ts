@@ -1,6 +1,5 @@
-import path from 'node:path';
-import { API } from 'typescript/async';
 import type { Problem } from './problem.ts';
+import { lineAt, type Diagnostic } from './read-diagnostics.ts';
 import type { FileTree } from './tree.ts';
 
 const FORMER_NAMES = ['grader/labs/former-names/', 'labs/harness/former-names.ts'];
@@ -10,30 +9,17 @@ const ADVICE =
   'is a former name, kept for code of earlier releases. ' +
   `Today's is in ${FORMER_NAMES.join(' or ')}.`;
 
-const lineAt = (text: string, index: number): number => text.slice(0, index).split('\n').length;
-
-/** Asks the compiler for all uses of our `@deprecated` names, including methods and fields. */
-export async function findFormerNamesInCode(
-  root: string,
+/** Finds all uses of our `@deprecated` names, including methods and fields. */
+export function findFormerNamesInCode(
+  diagnostics: readonly Diagnostic[],
   tree: FileTree,
-  project = 'tsconfig.json',
-): Promise<Problem[]> {
-  const toFile = (whole = ''): string => path.relative(root, whole).replaceAll('\\', '/');
-  const api = new API({ cwd: root });
-  try {
-    const snapshot = await api.createSnapshot({ openProjects: [path.join(root, project)] });
-    const found = (await snapshot.getProjects()[0]?.program.getSuggestionDiagnostics()) ?? [];
-    return found.flatMap(({ fileName, pos, end, reportsDeprecated, relatedInformation = [] }) => {
-      const file = toFile(fileName);
-      const isOurs = (one: string): boolean => tree.files.includes(one);
-      if (!reportsDeprecated || !isOurs(file) || definesFormerNames(file)) return [];
-      if (!relatedInformation.every((mark) => isOurs(toFile(mark.fileName)))) return [];
-      const text = tree.read(file);
-      return [{ file, line: lineAt(text, pos), text: `"${text.slice(pos, end)}" ${ADVICE}` }];
-    });
-  } finally {
-    await api.close();
-  }
+): Problem[] {
+  const isOurs = (file: string): boolean => tree.files.includes(file);
+  return diagnostics.flatMap(({ file, start, end, deprecatedIn }) => {
+    if (!deprecatedIn?.every(isOurs) || !isOurs(file) || definesFormerNames(file)) return [];
+    const text = tree.read(file);
+    return [{ file, line: lineAt(text, start), text: `"${text.slice(start, end)}" ${ADVICE}` }];
+  });
 }
 
 const STORY_TABLE = /^const (?:\w+_STORY|NEMESIS|WORLD) = \{[^}]*\}/gm;
@@ -85,8 +71,8 @@ export const findTagsWithoutReplacement = ({ files, read }: FileTree): Problem[]
     );
 
 /** Checks that deprecated aliases name their replacements, and that we don't use them ourselves. */
-export const checkFormerNames = async (root: string, tree: FileTree): Promise<Problem[]> => [
-  ...(await findFormerNamesInCode(root, tree, 'grader/tools/check/tsconfig.all.json')),
+export const checkFormerNames = (diagnostics: readonly Diagnostic[], tree: FileTree): Problem[] => [
+  ...findFormerNamesInCode(diagnostics, tree),
   ...findFormerNamesInPages(tree),
   ...findTagsWithoutReplacement(tree),
 ];

@@ -6,6 +6,7 @@ import {
   findFormerNamesInPages,
   findTagsWithoutReplacement,
 } from '../../../../tools/check/former-names.ts';
+import { readDiagnostics } from '../../../../tools/check/read-diagnostics.ts';
 import { readTree } from '../../../../tools/check/tree.ts';
 import { ROOT } from '../../../../engine/paths.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
@@ -29,7 +30,8 @@ lose();
 nemesis.rest();`,
   };
   for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(root, name), text);
-  const found = (await findFormerNamesInCode(root, readTree(root))).map(named);
+  const diagnostics = await readDiagnostics(root, 'tsconfig.json');
+  const found = findFormerNamesInCode(diagnostics, readTree(root)).map(named);
   expect(found).toEqual(['ours.ts:1 "lose"', 'ours.ts:3 "lose"', 'ours.ts:4 "rest"']);
 });
 

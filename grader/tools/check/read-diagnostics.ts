@@ -1,0 +1,44 @@
+import path from 'node:path';
+import { API } from 'typescript/async';
+import { toPosixPath } from '../../engine/base/to-posix-path.ts';
+
+export type Diagnostic = {
+  /** Relative to the root. */
+  readonly file: string;
+  readonly start: number;
+  readonly end: number;
+  readonly code: number;
+  readonly text: string;
+  /** If this is a use of a `@deprecated` name, the files that have the tag. */
+  readonly deprecatedIn: readonly string[] | undefined;
+};
+
+/** Compiles a project, and returns the compiler's type errors and suggestions. */
+export async function readDiagnostics(root: string, project: string): Promise<Diagnostic[]> {
+  const toFile = (absolute = ''): string => toPosixPath(path.relative(root, absolute));
+  const api = new API({ cwd: root });
+  try {
+    const snapshot = await api.createSnapshot({ openProjects: [path.join(root, project)] });
+    const program = snapshot.getProjects()[0]?.program;
+    if (!program) throw new Error(`The compiler could not open ${project}.`);
+    const errors = await program.getSemanticDiagnostics();
+    const suggestions = await program.getSuggestionDiagnostics();
+    return [...errors, ...suggestions].map(
+      ({ fileName, pos, end, code, text, reportsDeprecated, relatedInformation = [] }) => ({
+        file: toFile(fileName),
+        start: pos,
+        end,
+        code,
+        text,
+        deprecatedIn: reportsDeprecated
+          ? relatedInformation.map((tag) => toFile(tag.fileName))
+          : undefined,
+      }),
+    );
+  } finally {
+    await api.close();
+  }
+}
+
+export const lineAt = (text: string, index: number): number =>
+  text.slice(0, index).split('\n').length;
