@@ -42,6 +42,7 @@ const MAIN_STATE: Record<string, Record<string, string[]>> = {
   minimal: { n1: ['role = "leader"', 'commitIndex = 1', '#followers = Map'] },
   mixed: { n1: ['is = "leader"', 'votedFor = "n1"', 'command = "x1"', 'commitIndex = 1'] },
   pipelined: { n1: ['votedFor = "n1"', 'command = "x1"', '#mode = "stream"'] },
+  polling: { n1: ['role = "leader"', 'votedFor = "n1"', 'command = "x1"', 'nextIndex = Map'] },
   batches: { c1: ['calls = 1'], n1: ['k = "x1."', 'sessions = {2.0', '#waiting = Map'] },
   forwarding: { c1: ['#calls = 1'], n1: ['[1] = "x1."', '#waiting = Map'] },
 };
@@ -58,7 +59,7 @@ function readAsOwn(file: string): string {
 describe.each(TESTED_LABS.filter(({ id }) => BOARD_LABS.includes(id)))('$id', (lab) => {
   const alternates = path.join(ROOT, 'grader/labs', lab.folder, 'alternates');
 
-  test.each(fs.readdirSync(alternates))(
+  test.each(fs.readdirSync(alternates).filter((name) => name !== 'roles.json'))(
     '%s shows its main state, and runs as without probes',
     async (name) => {
       const files = fs
