@@ -146,11 +146,11 @@ export function describeChanges(before: Cells | undefined, after: Cells): string
   const summaries = Object.entries(after).map(([cell, value]) => {
     if (!before) return cell;
     const oldValue = before[cell];
-    if (value === null) return `${cell} ${oldValue === undefined ? 'as it was' : 'dropped'}`;
+    if (value === null) return `${cell} ${oldValue === undefined ? '(unchanged)' : 'dropped'}`;
     const changes: Changes = [[], []];
     collectChanges('', oldValue ?? undefined, value, changes);
     const summary = changes.flat().join(', ');
-    if (summary === '') return `${cell} ${oldValue === undefined ? 'empty' : 'as it was'}`;
+    if (summary === '') return `${cell} ${oldValue === undefined ? 'empty' : '(unchanged)'}`;
     return `${cell}${isFields(value) ? ':' : ''} ${summary}`;
   });
   return fitInRow(summaries).join(Object.values(after).some(isFields) ? '; ' : ', ');
@@ -206,7 +206,7 @@ export function describeAction(event: TraceEvent, labels: TimelineLabels, before
   const { describeSave = describeChanges } = labels;
   switch (event.type) {
     case 'start':
-      return event.life === 1 ? 'starts' : `life ${event.life}`;
+      return event.life === 1 ? 'starts' : 'restarts';
     case 'crash':
       return 'crash';
     case 'pause':
@@ -232,10 +232,10 @@ export function describeAction(event: TraceEvent, labels: TimelineLabels, before
     case 'torn':
       return `save torn: ${event.kept ? 'all' : 'nothing'} of ${formatCellNames(event.cells)} kept`;
     case 'invoke':
-      return `asked #${event.call}: ${describeCall(event.method, event.args)}`;
+      return `call #${event.call}: ${describeCall(event.method, event.args)}`;
     case 'return': {
       const answer = describeAnswer(event.method, event.value);
-      return `answers #${event.call}: ${event.isVoid && answer === 'null' ? 'undefined' : answer}`;
+      return `returns #${event.call}: ${event.isVoid && answer === 'null' ? 'undefined' : answer}`;
     }
     default:
       return describeTextEvent(event, labels);

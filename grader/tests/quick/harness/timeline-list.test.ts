@@ -15,7 +15,7 @@ describe('the list', () => {
           0.000  bank       starts
           0.000  c2         starts
           0.000  —          Alice deposits 10. The reply is lost, so the client…
-          0.000  c1         asked #0: call(0, bank, deposit, {memo: m1,…
+          0.000  c1         call #0: call(0, bank, deposit, {memo: m1,…
           0.000  c1 → bank  (0) request deposit {id: c1.1, args: {memo: m1,…
           2.000  bank ← c1  (0) request deposit {id: c1.1, args: {memo: m1,…
       !   8.001  bank       saved books: balances.alice 10, receipts 1, lastPage +1
@@ -25,7 +25,7 @@ describe('the list', () => {
       !  28.001  bank       saved books: balances.alice 10→20, receipts 1→2, lastPage…
       !  28.001  bank → c1  (3) reply {id: c1.1, result: {status: ok, value: {…}}}
          30.001  c1 ← bank  (3) reply {id: c1.1, result: {status: ok, value: {…}}}
-         30.001  c1         answers #0: {status: ok, value: {receipt: 2, balance: 20}}
+         30.001  c1         returns #0: {status: ok, value: {receipt: 2, balance: 20}}
       !! 30.001  bank       breaks at-most-once: the deposit m1 has two entries in the
                             books.
       "
@@ -63,7 +63,7 @@ describe('describeEvent', () => {
     const calls = (await lostReply()).filter(({ type }) => type === 'invoke' || type === 'return');
     const words = { describeCall: () => 'ten for alice', describeAnswer: () => 'done' };
     const said = calls.map((event) => describeEvent(event, words));
-    expect(said).toEqual(['c1: asked #0: ten for alice', 'c1: answers #0: done']);
+    expect(said).toEqual(['c1: call #0: ten for alice', 'c1: returns #0: done']);
   });
 
   it('formats an event as one line', async () => {
@@ -74,13 +74,13 @@ describe('describeEvent', () => {
       "
       c2: starts
       —: Alice deposits 10. The reply is lost, so the client asks again.
-      c1: asked #0: call(0, bank, deposit, {memo: m1, account: alice, amount: 10})
+      c1: call #0: call(0, bank, deposit, {memo: m1, account: alice, amount: 10})
       bank → c1: reply c1.1 {receipt: 2, balance: 20}
       c1 ← bank: reply c1.1 {receipt: 2, balance: 20}
       bank: saving books
       bank: saved books
       bank → c1: lost
-      c1: answers #0: {status: ok, value: {receipt: 2, balance: 20}}
+      c1: returns #0: {status: ok, value: {receipt: 2, balance: 20}}
       bank: breaks at-most-once: the deposit m1 has two entries in the books.
       "
     `);

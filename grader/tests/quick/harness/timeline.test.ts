@@ -29,7 +29,7 @@ describe('the diagram', () => {
               ms  c1                     bank                   c2
            0.000  ● starts               ● starts               ● starts
            0.000  — Alice deposits 10. The reply is lost, so the client asks again.
-           0.000  ▽ asked #0: call(0, bank, deposit, {memo: m1, account: alice, amount:
+           0.000  ▽ call #0: call(0, bank, deposit, {memo: m1, account: alice, amount:
                   │ 10})                 │                      │
            0.000  ├─ deposit c1.1 ─────╮ │                      │
            2.000  │                    ╰▶│                      │
@@ -43,7 +43,7 @@ describe('the diagram', () => {
                   │                      │ 1→2, lastPage +1     │
         ! 28.001  │ ╭────────────────────┤                      │
           30.001  │◀╯ reply c1.1 {receipt: 2, balance: 20}      │
-          30.001  △ answers #0: {status: ok, value: {receipt: 2, balance: 20}}
+          30.001  △ returns #0: {status: ok, value: {receipt: 2, balance: 20}}
           30.001  !! bank breaks at-most-once: the deposit m1 has two entries in the
                      books. (proof: the rows marked !)
         "
@@ -56,7 +56,7 @@ describe('the diagram', () => {
       "
               ms  c1                   bank                 c2                      faults
            0.000  ● starts             ● starts             ● starts
-           0.000  │                    │                    ▽ asked #0: call(0,
+           0.000  │                    │                    ▽ call #0: call(0,
                   │                    │                    │ bank, deposit, {memo:
                   │                    │                    │ m1,…
            0.000  │                    │                 ◀a─┤ bank: a copy held,
@@ -67,10 +67,10 @@ describe('the diagram', () => {
            8.001  │                    ├──────────────────╮ │
           10.001  │                    │                  ╰▶│ reply c2.1 {receipt:
                   │                    │                    │ 1, balance: 10}
-          10.001  │                    │                    △ answers #0: {status:
+          10.001  │                    │                    △ returns #0: {status:
                   │                    │                    │ ok, value: {receipt:
                   │                    │                    │ 1, balance: 10}}
-          10.001  ▽ asked #1: call(0, bank, deposit, {memo: m2, account: alice,
+          10.001  ▽ call #1: call(0, bank, deposit, {memo: m2, account: alice,
                   │ amount: 10})       │                    │
           10.001  ├─ deposit c1.1 ───╮ │                    │
           12.001  │                  ╰▶│                    │
@@ -85,14 +85,14 @@ describe('the diagram', () => {
           37.501  │                     ✗a released, lost: node down                 ┃
           50.001  ├─b▶ bank: deposit c1.1                   │                        ┃
           52.001  │                  b✗  lost: node down    │                        ┃
-          57.501  │                    ● life 2             │                        ┗ over
+          57.501  │                    ● restarts           │                        ┗ over
           70.001  ├─ deposit c1.1 ───╮ │                    │
           72.001  │                  ╰▶│                    │
           78.002  │                    ■ saved books: balances.alice 20→30,
                   │                    │ receipts 2→3, lastPage +1
           78.002  │ ╭──────────────────┤                    │
           80.002  │◀╯ reply c1.1 {receipt: 3, balance: 30}  │
-          80.002  △ answers #1: {status: ok, value: {receipt: 3, balance: 30}}
+          80.002  △ returns #1: {status: ok, value: {receipt: 3, balance: 30}}
           80.002  │                    │                    ┆ paused                ┏  pause c2
                ⋮  3 s pass
         3080.002  — calm: the rules now expect progress, even if a fault continues
@@ -115,7 +115,7 @@ describe('the diagram', () => {
     const around = { at: last.at, before: 3, after: 1 };
     const text = renderTimeline(events, { width: 92, describe: label, around });
     expect(text).toMatch(/╳ save torn[^]*╳ crash/);
-    expect(text).toMatch(/● life 2/);
+    expect(text).toMatch(/● restarts/);
   });
 
   it('labels a forged message as a copy if the node already sent it', async () => {
@@ -174,7 +174,7 @@ describe('the diagram', () => {
                 |                                  | 10->20, receipts 1->2,...
       ! 28.001  | .--------------------------------+
         30.001  |<' reply c1.1 {receipt: 2, balance: 20}
-        30.001  ^ answers #0: {status: ok, value: {receipt: 2, balance: 20}}
+        30.001  ^ returns #0: {status: ok, value: {receipt: 2, balance: 20}}
         30.001  !! bank breaks at-most-once: the deposit m1 has two entries in the
                    books. (proof: the rows marked !)
       "
@@ -198,7 +198,7 @@ describe('the diagram', () => {
       ! 28.001  │                                ◀─┤ c1: reply c1.1 {receipt: 2,
                 │                                  │ balance: 20}
              ⋮  1 event, 2 ms
-        30.001  △ answers #0: {status: ok, value: {receipt: 2, balance: 20}}
+        30.001  △ returns #0: {status: ok, value: {receipt: 2, balance: 20}}
         30.001  !! bank breaks at-most-once: the deposit m1 has two entries in the
                    books. (proof: the rows marked !)
       "
@@ -225,7 +225,7 @@ describe('the diagram', () => {
                ⋮  1 event, 20 ms
           37.501  │                                                      ┗┃ over
                ⋮  4 events, 20 ms
-          57.501  │                          ● life 2                     ┗ over
+          57.501  │                          ● restarts                   ┗ over
                ⋮  3 events, 20.5 ms
           78.002  │                          ■ saved books:
                   │                          │ balances.alice 20→30,…
@@ -261,13 +261,13 @@ describe('the diagram', () => {
             ms  c1
          0.000  ● starts
          0.000  — Alice deposits 10. The reply is lost, so the client asks again.
-         0.000  ▽ asked #0: call(0, bank, deposit, {memo: m1, account: alice, amount:
+         0.000  ▽ call #0: call(0, bank, deposit, {memo: m1, account: alice, amount:
                 │ 10})
          0.000  ├─▶ bank: deposit c1.1
       !  8.001  │✗ bank: lost, reply c1.1 {receipt: 1, balance: 10}
         20.000  ├─▶ bank: deposit c1.1
         30.001  │◀ bank: reply c1.1 {receipt: 2, balance: 20}
-        30.001  △ answers #0: {status: ok, value: {receipt: 2, balance: 20}}
+        30.001  △ returns #0: {status: ok, value: {receipt: 2, balance: 20}}
         30.001  !! bank breaks at-most-once: the deposit m1 has two entries in the
                    books. (proof: the rows marked !)
       "
@@ -289,7 +289,7 @@ describe('the diagram', () => {
         37.501   ✗a c2: released, lost: node down                         ┃
         50.001                           ◀b─┤ bank: deposit c1.1          ┃
         52.001   ✗b lost: node down         │                             ┃
-        57.501  ● life 2                    │                             ┗ over
+        57.501  ● restarts                  │                             ┗ over
       "
     `);
   });
