@@ -70,6 +70,8 @@ const Manifest = z.strictObject({
   title: z.string(),
   /** An elective is excluded from totals, and is suggested only to students who have started it. */
   elective: z.boolean().default(false),
+  /** Set if a newcomer can begin with this lab: who it suits, and the section to read first. */
+  wayIn: z.strictObject({ audience: z.string(), anchor: z.string() }).exactOptional(),
   /** Students design the protocol, so runs of the reference solution aren't comparable. */
   hasOwnProtocol: z.boolean().default(false),
   /** The default seed counts of scripted (`story`) and randomized (`swarm`) scenarios. */

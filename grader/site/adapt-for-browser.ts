@@ -3,7 +3,7 @@ import type { SitePage } from './course.ts';
 import { copyToken, createRawHtml, editInlineTokens } from './edit-tokens.ts';
 import { linkGlossary } from './glossary-links.ts';
 import { html, type Html } from './html.ts';
-import type { Token } from './markdown.ts';
+import type { Token } from '../publish/markdown.ts';
 import { findRecordedRun, namePlay, type PlayUrls } from './play-urls.ts';
 import { findLabPage, findStepUrl } from './step-url.ts';
 

@@ -3,7 +3,7 @@
  * page may be rendered more than once.
  */
 import type { Html } from './html.ts';
-import type { Token } from './markdown.ts';
+import type { Token } from '../publish/markdown.ts';
 
 export const copyToken = (token: Token, changes: Partial<Token> = {}): Token =>
   Object.assign(Object.create(Object.getPrototypeOf(token) as object) as Token, token, {

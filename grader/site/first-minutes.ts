@@ -3,7 +3,7 @@ import { findPlay, type LinkTargets } from './adapt-for-browser.ts';
 import type { SitePage } from './course.ts';
 import { createRawHtml } from './edit-tokens.ts';
 import { html, type Html } from './html.ts';
-import type { Token } from './markdown.ts';
+import type { Token } from '../publish/markdown.ts';
 import { findLabPage, findStepUrl } from './step-url.ts';
 
 export const FIRST_MINUTES = 'First ten minutes';

@@ -56,6 +56,21 @@ const PREREQUISITE = html`<p class="prerequisite">
   <a href="typescript.html">one page</a> will get you started.
 </p>`;
 
+/** Offers the labs that a visitor can begin with, if the site has more than one of them. */
+function renderWaysIn(pages: readonly SitePage[]): Html | undefined {
+  const ways = pages.flatMap(({ kind, lab, file }) => {
+    if (kind !== 'assignment' || !lab?.wayIn) return [];
+    const { audience, anchor } = lab.wayIn;
+    const name = `Lab ${lab.id.slice(3)}: ${lab.title}`;
+    return html`<li>${audience}? <a href="${file}#${anchor}">${name}</a></li>`;
+  });
+  return ways.length > 1
+    ? html`<ul class="ways-in" aria-label="Where to begin">
+        ${ways}
+      </ul>`
+    : undefined;
+}
+
 /** A real report and its diagram. `npm test sample-failure -- --update` regenerates the file. */
 export const SAMPLE_FAILURE = 'grader/site/sample-failure.html';
 
@@ -103,11 +118,11 @@ export async function renderFrontPage(
         </div>
         ${levels[0]?.system === 'exampleBank' ? renderGame(levels[0]) : undefined}
         <p class="invitation"><a class="go" href="${href}">${text}</a> <small>${remark}</small></p>
-        <p class="further">
-          <a href="${findStartUrl(pages)}">First ten minutes</a>
+        <div class="further">
+          ${renderWaysIn(pages) ?? html`<a href="${findStartUrl(pages)}">First ten minutes</a>`}
           <a href="00-start-here.html">Read the textbook</a>
           ${levels[0] && html`<a href="${GAME_PAGE}">Break it: all ${levels.length} levels</a>`}
-        </p>
+        </div>
       </div>
       ${renderSampleFailure()}
       <h2>The labs</h2>

@@ -2,7 +2,7 @@
 import type { SitePage } from './course.ts';
 import { editInlineTokens, isInside, replaceMatches } from './edit-tokens.ts';
 import { html, type Html } from './html.ts';
-import type { Token } from './markdown.ts';
+import type { Token } from '../publish/markdown.ts';
 import { findSections } from './search-sections.ts';
 
 /** The terms to link. Ambiguous words such as "term", "link" and "index" are left out. */

@@ -16,7 +16,7 @@ import type { SitePage } from './course.ts';
 import { listUnprovenParts } from '../engine/grading/pass-history.ts';
 
 export type LabProgress = CourseState & {
-  /** False for an elective that the student hasn't started. */
+  /** False for an elective that the student hasn't started or chosen to begin with. */
   readonly isTaken: boolean;
 };
 
@@ -79,7 +79,12 @@ export const createEmptyProgress = (): Progress => ({
 
 export function readProgress(): Progress {
   const labs = ASSIGNED_LABS.filter(isInStudentCopy).map(readLabProgress);
-  const last = findCurrentLab(labs.flatMap(({ lab, isTaken }) => (isTaken ? [lab] : [])));
-  const current = labs.find(({ lab }) => lab === last);
-  return { labs, ...(current && { current }) };
+  // Until a student has started some lab, grading an untouched elective shows where they'll begin.
+  const isNewcomer = labs.every(({ status }) => status.startedParts.length === 0);
+  const last = findCurrentLab(
+    labs.filter((one) => one.isTaken || isNewcomer).map((one) => one.lab),
+  );
+  const shown = labs.map((one) => (one.lab === last ? { ...one, isTaken: true } : one));
+  const current = shown.find(({ lab }) => lab === last);
+  return { labs: shown, ...(current && { current }) };
 }

@@ -2,9 +2,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { findUsedFiles } from '../engine/install/used-files.ts';
 import { findHome, isCode } from '../engine/install/locate-file.ts';
-import { listCourseTree } from './linked/course-tree.ts';
-import { describeIncluded, describeUnlinked } from './linked/describe-added.ts';
-import { createOwnFileTest } from './linked/own-files.ts';
+import { listCourseTree } from '../publish/course-tree.ts';
+import { describeIncluded, describeUnlinked } from '../publish/describe-added.ts';
+import { createOwnFileTest } from '../publish/own-files.ts';
 import type { SiteLinks } from './links.ts';
 
 /** Matches folders, and the course's files that only a clone has. */

@@ -4,7 +4,7 @@ import { loadKit } from '../labs/run-scenario.ts';
 import { LABS, type Lab } from '../labs/index.ts';
 import type { SitePage } from './course.ts';
 import { html, type Html } from './html.ts';
-import { findHeadingToken } from './markdown.ts';
+import { findHeadingToken } from '../publish/markdown.ts';
 import type { PageBody } from './page-layout.ts';
 
 /** Renders a link to a rule's note section, such as `05-exactly-once#keep-the-answer`. */

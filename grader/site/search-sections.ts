@@ -1,5 +1,10 @@
 /** Extracts the course's text for the search index. */
-import { measureFoldChange, type Heading, type MarkdownPage, type Token } from './markdown.ts';
+import {
+  measureFoldChange,
+  type Heading,
+  type MarkdownPage,
+  type Token,
+} from '../publish/markdown.ts';
 import { loadKit } from '../labs/run-scenario.ts';
 import type { Lab } from '../labs/index.ts';
 import type { SitePage } from './course.ts';

@@ -1,5 +1,5 @@
 /** The paragraph in each step's section that repeats the step's row in its part's table. */
-import type { Token } from './markdown.ts';
+import type { Token } from '../publish/markdown.ts';
 
 export const TASK_LABEL = '**Your task.**';
 

@@ -7,7 +7,7 @@ import { addBrowserInstructions } from './first-minutes.ts';
 import { addLevelLinks } from './game/game-page.ts';
 import { highlightCode } from './highlight-code.ts';
 import { html, type Html } from './html.ts';
-import { listOwnNames } from './linked/course-tree.ts';
+import { listOwnNames } from '../publish/course-tree.ts';
 import type { SiteLinks } from './links.ts';
 import type { PageBody } from './page-layout.ts';
 import { isUnlocked, type Progress } from './progress.ts';

@@ -6,7 +6,7 @@ import { toPosixPath } from '../engine/base/to-posix-path.ts';
 import { listWrittenNames } from '../engine/install/list-folder.mjs';
 import { isInside } from '../engine/loader/find-file.ts';
 import type { SiteFiles } from './build-site.ts';
-import { encodePath } from './linked/link-target.ts';
+import { encodePath } from '../publish/link-target.ts';
 
 /** Lists the files of a build, so that the next one can remove those that it no longer has. */
 export const BUILD_RECORD = 'assets/build.json';

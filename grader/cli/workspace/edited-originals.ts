@@ -1,4 +1,4 @@
-/** Tells an instructor how to hand out their edits to skeletons and given files. */
+/** Says which edits to skeletons and given files a workspace or a site lacks. */
 import path from 'node:path';
 import { normalizeLineEnds } from '../../engine/base/normalize-line-ends.ts';
 import { readPlainFile } from '../../engine/loader/plain-file.ts';
@@ -6,15 +6,20 @@ import { findOriginal } from '../../engine/loader/skeletons.ts';
 import { ROOT } from '../../engine/paths.ts';
 import type { Lab } from '../../labs/index.ts';
 import { listGivenFiles, listSkeletons } from './course-files.ts';
-import { UPDATE_ORIGINALS } from './update-originals.ts';
 
 function isEdited(file: string): boolean {
   const { text } = readPlainFile(path.join(ROOT, file));
   return text !== undefined && normalizeLineEnds(text) !== findOriginal(file);
 }
 
-/** Returns a warning that names each lab file that differs from its original. */
-export function describeEditedOriginals(labs: readonly Lab[]): string[] {
+/**
+ * Returns a warning that names each lab file that differs from its original.
+ * @param advice what a student can do about it
+ */
+export function describeEditedOriginals(
+  labs: readonly Lab[],
+  advice: readonly string[] = [],
+): string[] {
   const edited = labs
     .flatMap((lab) => [...listSkeletons(lab), ...listGivenFiles(lab)])
     .filter(isEdited);
@@ -23,7 +28,7 @@ export function describeEditedOriginals(labs: readonly Lab[]): string[] {
     '',
     'Your edits to these files were left out, and their originals were used:',
     ...edited.map((file) => `  ${file}`),
-    'If the edits are for all students, run this in the course, and then hand it out again:',
-    ...UPDATE_ORIGINALS,
+    ...advice,
+    'To give an edit to a whole class, see "Edit a skeleton" in docs/instructors/customizing.md.',
   ];
 }

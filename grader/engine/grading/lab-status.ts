@@ -260,13 +260,14 @@ export function mayOnlyNeedRegrading({ next, steps, startedParts }: LabStatus): 
   );
 }
 
-/** Returns the first lab that has work left, starting at `current` and wrapping around. */
+/** Returns the first lab that has work left: from `current` on, or else started, or else any. */
 export function findUnfinishedLab<T extends { readonly status: LabStatus }>(
   labs: readonly T[],
   current: T | undefined,
 ): T | undefined {
   const start = current ? Math.max(0, labs.indexOf(current)) : 0;
-  return [...labs.slice(start), ...labs].find(
+  const started = labs.filter(({ status }) => status.startedParts.length > 0);
+  return [...labs.slice(start), ...started, ...labs].find(
     ({ status }) => status.next || status.partToCheck || !status.isComplete,
   );
 }

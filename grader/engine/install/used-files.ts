@@ -11,7 +11,7 @@ import { listWrittenNames } from './list-folder.mjs';
 import { isCode } from './locate-file.ts';
 
 const TOOL_FOLDER =
-  /^(grader\/(class|cli|cluster|engine|formats|kit|site|tools|viewer)|labs\/harness)\//;
+  /^(grader\/(class|cli|cluster|engine|formats|kit|publish|site|tools|viewer)|labs\/harness)\//;
 
 /** Whether a file is part of the grader or the simulator, as opposed to a lab. */
 export const isToolCode = (file: string): boolean =>

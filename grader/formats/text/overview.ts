@@ -49,7 +49,7 @@ export function labLine({ result, isSkeleton }: FinishedGrade, style: TerminalSt
 
 /**
  * Chooses an unfinished lab to work on next. Started labs come first, and among those, the one that
- * was graded most recently.
+ * was graded most recently. Labs that the student has skipped come last.
  */
 export function findNextLab(
   grades: readonly FinishedGrade[],
@@ -59,9 +59,10 @@ export function findNextLab(
   const open = labs.filter(({ next }) => next);
   const started = open.filter(({ startedParts }) => startedParts.length > 0);
   const urgent = started.filter(({ next }) => !next?.unclaimed);
+  const ahead = open.filter(({ grade }) => grade.result.lab.id >= (last?.id ?? ''));
   return (
     urgent.find(({ grade }) => grade.result.lab.id === last?.id) ??
-    [...urgent, ...started, ...open][0]
+    [...urgent, ...started, ...ahead, ...open][0]
   )?.grade;
 }
 

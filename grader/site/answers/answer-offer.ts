@@ -5,7 +5,7 @@ import type { Lab } from '../../kit/manifest.ts';
 import type { SitePage } from '../course.ts';
 import { createRawHtml } from '../edit-tokens.ts';
 import { html, type Html } from '../html.ts';
-import { measureFoldChange, type Token } from '../markdown.ts';
+import { measureFoldChange, type Token } from '../../publish/markdown.ts';
 
 export const describeTopic = ({ id, part }: Answer): string =>
   id === part.id ? `part ${id}` : `step ${id}`;

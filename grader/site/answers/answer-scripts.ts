@@ -17,7 +17,7 @@ import type { AnswerPrograms, PackedProgram } from '../editor/editor-data.ts';
 import { highlightLines } from '../highlight-code.ts';
 import { html, type Html } from '../html.ts';
 import type { SiteLinks } from '../links.ts';
-import { parsePage } from '../markdown.ts';
+import { parsePage } from '../../publish/markdown.ts';
 import { renderMarkdown, type PageLinks } from '../render-markdown.ts';
 import { findLabPage } from '../step-url.ts';
 import { describeTopic, renderAnswerFold } from './answer-offer.ts';

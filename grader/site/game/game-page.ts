@@ -2,7 +2,7 @@
 import type { SitePage } from '../course.ts';
 import { createRawHtml } from '../edit-tokens.ts';
 import { html, type Html } from '../html.ts';
-import { findHeadingToken, type Token } from '../markdown.ts';
+import { findHeadingToken, type Token } from '../../publish/markdown.ts';
 import type { PageBody } from '../page-layout.ts';
 import { GAME_PAGE, type Level } from './level.ts';
 import { LEVELS } from './levels.ts';

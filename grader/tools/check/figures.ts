@@ -1,4 +1,4 @@
-import type { MarkdownPage } from '../../site/markdown.ts';
+import type { MarkdownPage } from '../../publish/markdown.ts';
 import { renderFigure } from '../figures/render-figure.ts';
 import type { Figures } from '../figures/shapes.ts';
 import type { MarkdownPages } from './links.ts';

@@ -3,7 +3,7 @@
  * compute the same anchors.
  */
 import path from 'node:path';
-import { parsePage, type MarkdownPage } from '../../site/markdown.ts';
+import { parsePage, type MarkdownPage } from '../../publish/markdown.ts';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
 

@@ -1,4 +1,4 @@
-import { listHtmlAnchors, measureFoldChange, type MarkdownPage } from '../../site/markdown.ts';
+import { listHtmlAnchors, measureFoldChange, type MarkdownPage } from '../../publish/markdown.ts';
 import type { MarkdownPages } from './links.ts';
 import type { Problem } from './problem.ts';
 

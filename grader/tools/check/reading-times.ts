@@ -1,5 +1,5 @@
 /** Checks the notes' reading times, using the method under "Reading times" in notes/README.md. */
-import { findHeadingToken, type MarkdownPage, type Token } from '../../site/markdown.ts';
+import { findHeadingToken, type MarkdownPage, type Token } from '../../publish/markdown.ts';
 import type { MarkdownPages } from './links.ts';
 import type { Problem } from './problem.ts';
 

@@ -1,4 +1,4 @@
-import type { CodeFence } from '../../site/markdown.ts';
+import type { CodeFence } from '../../publish/markdown.ts';
 import type { MarkdownPages } from './links.ts';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';

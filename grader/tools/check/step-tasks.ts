@@ -1,6 +1,6 @@
 /** Checks that each step's section repeats the task and the command from its row in the table. */
 import { normalizeLineEnds } from '../../engine/base/normalize-line-ends.ts';
-import { headingAnchor } from '../../site/markdown.ts';
+import { headingAnchor } from '../../publish/markdown.ts';
 import { TASK_LABEL } from '../../site/step-tasks.ts';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
@@ -26,14 +26,16 @@ function writeTask(assignment: string, step: string, task: string, command: stri
   if (hints < 0) return assignment;
   const blocks = assignment.slice(0, hints).trimEnd().split('\n\n');
   if (blocks.at(-1)?.startsWith(TASK_LABEL)) blocks.pop();
-  const sentences = [TASK_LABEL, task, `You are done when \`${command}\` passes.`];
+  const sentences = [task, `You are done when \`${command}\` passes.`];
   // A step without text of its own shares the contract of its part.
   if (blocks.at(-1)?.startsWith('### Step ')) {
     const part = blocks.findLast((block) => block.startsWith('## ')) ?? '';
     const anchor = headingAnchor(part.slice('## '.length));
-    sentences.push(`Read [the introduction to this part](#${anchor}) first.`);
+    sentences.unshift(`First read [the introduction to this part](#${anchor}).`);
   }
-  return [...blocks, wrap(sentences.join(' ')), assignment.slice(hints)].join('\n\n');
+  return [...blocks, wrap([TASK_LABEL, ...sentences].join(' ')), assignment.slice(hints)].join(
+    '\n\n',
+  );
 }
 
 /** @param fix update the outdated paragraphs instead of reporting them */

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 5,
   title: 'all three data types merge correctly under random crashes, partitions and delays.',
-  note: '26-merging#carts',
+  note: '26-merging#merges-and-crdts',
   shape: 'swarm',
   witnesses: { cutOff: 'a crash interrupted a write, and at least 20 other writes were confirmed' },
   options: { forgivesForm: true },

@@ -3,7 +3,7 @@
  * editor omits them.
  */
 import { copyToken } from '../../edit-tokens.ts';
-import type { Token } from '../../markdown.ts';
+import type { Token } from '../../../publish/markdown.ts';
 import { isTestOrPlay } from '../work/file-names.ts';
 
 /** Matches the last clause of "Don't change the given files, except for the plays." */

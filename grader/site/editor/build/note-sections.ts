@@ -5,7 +5,7 @@ import { createRawHtml } from '../../edit-tokens.ts';
 import { linkGlossary } from '../../glossary-links.ts';
 import { html, Html } from '../../html.ts';
 import type { SiteLinks } from '../../links.ts';
-import { findHeadingToken, type Token } from '../../markdown.ts';
+import { findHeadingToken, type Token } from '../../../publish/markdown.ts';
 import { findRecordedRun, namePlay } from '../../play-urls.ts';
 import { renderMarkdown } from '../../render-markdown.ts';
 

@@ -126,12 +126,12 @@ function createCard(
   place: EditorContext,
   part: Part | undefined,
   history: GradeHistory,
-  stamp: string,
+  codeHash: string,
   guide: Guide,
 ): HTMLElement {
   const { lab } = place;
   const passes = Object.entries(history.passes ?? {}).filter(
-    ([id, pass]) => pass.stamp === stamp && (!part || part.scenarios.includes(id)),
+    ([id, pass]) => pass.stamp === codeHash && (!part || part.scenarios.includes(id)),
   );
   const ways = part
     ? listWaysAfterPart(place, part, history, guide)
@@ -169,19 +169,19 @@ export class FinishCard {
     if (part !== undefined) this.#completed = { part, step: this.#guide.step };
   }
 
-  /** @param stamp the hash of the current code */
-  update(history: GradeHistory, stamp: string): void {
+  /** @param codeHash the hash of the current code */
+  update(history: GradeHistory, codeHash: string): void {
     const { lab } = this.#place;
     const { step } = this.#guide;
     if (this.#completed?.step !== step) this.#completed = undefined;
-    const isLab = isLabFinished(lab, history, stamp);
+    const isLab = isLabFinished(lab, history, codeHash);
     const part = lab.parts
       .filter(({ id, steps }) => id === this.#completed?.part || steps.at(-1)?.id === step)
-      .findLast((one) => !isLab && isPartFinished(one, history, stamp));
-    const key = isLab || part ? `${part?.id ?? lab.id} ${stamp}` : undefined;
+      .findLast((one) => !isLab && isPartFinished(one, history, codeHash));
+    const key = isLab || part ? `${part?.id ?? lab.id} ${codeHash}` : undefined;
     if (key === this.key) return;
     this.key = key;
-    const cards = key ? [createCard(this.#place, part, history, stamp, this.#guide)] : [];
+    const cards = key ? [createCard(this.#place, part, history, codeHash, this.#guide)] : [];
     find('finish').replaceChildren(...cards);
   }
 }

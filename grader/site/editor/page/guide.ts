@@ -212,10 +212,10 @@ export class Guide {
    * Updates each step's and scenario's status indicator from the grading history. A pass stays
    * green after an edit, because the next step that passes has it rechecked.
    */
-  showHistory(history: GradeHistory, stamp: string): void {
+  showHistory(history: GradeHistory, codeHash: string): void {
     const { steps, verdicts } = history;
-    const edited = listEditedSteps(history, stamp);
-    const isFailureOld = listOldFailures(history, stamp).includes(this.step);
+    const edited = listEditedSteps(history, codeHash);
+    const isFailureOld = listOldFailures(history, codeHash).includes(this.step);
     for (const input of find('steps').querySelectorAll('input')) {
       const state = edited.includes(input.value) ? 'edited' : (steps[input.value] ?? 'incomplete');
       const { look, words } = STEP_STYLES[state] ?? STEP_STYLES.incomplete;

@@ -19,20 +19,20 @@ export class LabProgress {
   show(): void {
     const { place, storage, guide, program } = this.#context;
     const history = readHistory(storage, place.lab);
-    const stamp = program.hash(program.read());
-    guide.showHistory(history, stamp);
+    const codeHash = program.hash(program.read());
+    guide.showHistory(history, codeHash);
     find('points').textContent = describePoints(place.lab, history);
-    this.card.update(history, stamp);
+    this.card.update(history, codeHash);
   }
 
   /** Keeps a copy of the graded code, if it has passed a step. */
-  keepIfPassing({ result, files, stamp }: Graded): void {
+  keepIfPassing({ result, files, codeHash }: Graded): void {
     const { place, passingVersions } = this.#context;
     const { stepStamps = {} } = result.history;
-    const steps = Object.keys(stepStamps).filter((step) => stepStamps[step] === stamp);
+    const steps = Object.keys(stepStamps).filter((step) => stepStamps[step] === codeHash);
     if (steps.length === 0) return;
     const own = Object.entries(files).filter(([path]) => path.startsWith(folderOf(place.lab)));
-    const version = { lab: place.lab.id, stamp, steps, time: Date.now() };
+    const version = { lab: place.lab.id, stamp: codeHash, steps, time: Date.now() };
     passingVersions.keep({ ...version, files: Object.fromEntries(own) });
   }
 
@@ -49,8 +49,10 @@ export class LabProgress {
       const history = readHistory(storage, lab);
       // This page can compute code hashes only for the open lab and its dependencies.
       if (Object.keys(history.steps).length === 0 || !lab.stableSkeletons) continue;
-      const stamp = program.hash(program.read(lab));
-      const old = [...listOldSteps(history, stamp), ...listEditedSteps(history, stamp)].join(' ');
+      const codeHash = program.hash(program.read(lab));
+      const old = [...listOldSteps(history, codeHash), ...listEditedSteps(history, codeHash)].join(
+        ' ',
+      );
       if (storage.get(`old:${lab.id}`) !== old) storage.set(`old:${lab.id}`, old);
     }
   }

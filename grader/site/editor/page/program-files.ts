@@ -46,12 +46,12 @@ export class ProgramFiles {
   }
 
   /** Whether the code with this hash is what would be graded now. */
-  isCurrent(stamp: string): boolean {
-    return stamp === this.hash(this.readToGrade());
+  isCurrent(codeHash: string): boolean {
+    return codeHash === this.hash(this.readToGrade());
   }
 
   /** Whether the code with this hash leaves out earlier labs that the student has worked on. */
-  isBaseForced(stamp: string): boolean {
-    return stamp !== this.hash(readProgram(this.#work, this.#place.lab, this.#place.labs));
+  isBaseForced(codeHash: string): boolean {
+    return codeHash !== this.hash(readProgram(this.#work, this.#place.lab, this.#place.labs));
   }
 }

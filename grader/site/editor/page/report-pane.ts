@@ -67,8 +67,8 @@ export class ReportPane {
   }
 
   /** Says that `name` passes, but that some of the earlier `steps` have failed their recheck. */
-  showRecheckFailed(name: string, steps: readonly string[], { result, stamp }: Graded): void {
-    const broken = steps.filter((step) => result.history.stepStamps?.[step] !== stamp);
+  showRecheckFailed(name: string, steps: readonly string[], { result, codeHash }: Graded): void {
+    const broken = steps.filter((step) => result.history.stepStamps?.[step] !== codeHash);
     const [first = ''] = broken;
     const offers = result.baseDependentSteps.includes(first) ? [] : this.#offerRestore(first);
     showHeadline('bad', `${name} passes, but this code fails ${broken.join(', ')}. `, ...offers);

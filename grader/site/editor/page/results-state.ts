@@ -2,7 +2,11 @@ import type { Files } from '../editor-data.ts';
 import type { PageResult } from '../grading/page-grade.ts';
 
 /** A grading result, the code that was graded, and that code's hash. */
-export type Graded = { readonly result: PageResult; readonly files: Files; readonly stamp: string };
+export type Graded = {
+  readonly result: PageResult;
+  readonly files: Files;
+  readonly codeHash: string;
+};
 
 /** What the results pane is doing. `report` is the result that it shows. */
 export type ResultsState =

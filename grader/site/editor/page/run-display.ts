@@ -87,7 +87,7 @@ export class RunDisplay {
     const results = listShown(this.#source.state);
     // A failure that the report no longer explains is run again, to get its explanation back.
     if (drawn && (drawn.result.failed.length === 0 || isExplained(scenario))) results.push(drawn);
-    const current = results.filter(({ stamp }) => this.#context.program.isCurrent(stamp));
+    const current = results.filter(({ codeHash }) => this.#context.program.isCurrent(codeHash));
     const hasNoRun = ({ result }: Graded): boolean =>
       result.grade.rows.some(
         ({ id, verdict }) => id === scenario && (verdict === 'hung' || verdict === 'not-started'),

@@ -31,11 +31,11 @@ export function planLook(
   results: readonly Graded[],
 ): Look | undefined {
   const earlier = readFoundSeed(storage, lab.id);
-  const green = results.flatMap(({ result }) => result.green);
+  const passing = results.flatMap(({ result }) => result.passingParts);
   const isDue = ({ id, scenarios, unscored }: EditorLab['parts'][number]): boolean => {
     const hadBug = [...scenarios, ...unscored].some((scenario) => scenario in earlier);
     const isSelected = id === (selection.part ?? id);
-    return isSelected && green.some((part) => part.id === id && (part.isNew || hadBug));
+    return isSelected && passing.some((part) => part.id === id && (part.isNew || hadBug));
   };
   const parts = lab.parts.filter(isDue).map(({ id }) => id);
   return parts.length > 0 ? { parts, earlier, bases: results.at(-1)?.result.bases } : undefined;

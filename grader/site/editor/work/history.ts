@@ -47,8 +47,8 @@ export const toGradingHistory = ({
 });
 
 export const toPassHashes = ({ passes = {} }: GradeHistory): ReadonlyMap<string, string> =>
-  new Map(Object.entries(passes).map(([id, { stamp }]) => [id, stamp]));
+  new Map(Object.entries(passes).map(([id, pass]) => [id, pass.stamp]));
 
-/** Lists the steps whose latest failure didn't come from the code whose hash is `stamp`. */
-export const listOldFailures = ({ failureStamps = {} }: GradeHistory, stamp: string): string[] =>
-  Object.keys(failureStamps).filter((step) => failureStamps[step] !== stamp);
+/** Lists the steps whose latest failure didn't come from the code whose hash is `codeHash`. */
+export const listOldFailures = ({ failureStamps = {} }: GradeHistory, codeHash: string): string[] =>
+  Object.keys(failureStamps).filter((step) => failureStamps[step] !== codeHash);

@@ -24,27 +24,29 @@ export function hashProgramFiles(files: Files, labs: readonly EditorLab[]): stri
   return `${text.length}-${hashText(text).toString(36)}`;
 }
 
-/** Lists the completed steps that haven't passed with the code whose hash is `stamp`. */
-export const listOldSteps = ({ steps, stepStamps }: GradeHistory, stamp: string): string[] =>
-  Object.keys(steps).filter((step) => steps[step] === 'complete' && stepStamps?.[step] !== stamp);
+/** Lists the completed steps that haven't passed with the code whose hash is `codeHash`. */
+export const listOldSteps = ({ steps, stepStamps }: GradeHistory, codeHash: string): string[] =>
+  Object.keys(steps).filter(
+    (step) => steps[step] === 'complete' && stepStamps?.[step] !== codeHash,
+  );
 
 /** Lists the completed steps that have failed since, but with other code. */
-export const listEditedSteps = (history: GradeHistory, stamp: string): string[] =>
-  listOldFailures(history, stamp).filter((step) => history.steps[step] === 'broken');
+export const listEditedSteps = (history: GradeHistory, codeHash: string): string[] =>
+  listOldFailures(history, codeHash).filter((step) => history.steps[step] === 'broken');
 
 type Part = EditorLab['parts'][number];
 
-/** Whether the code with hash `stamp` has passed all of a part's scenarios. */
-export const isPartFinished = (part: Part, { passes }: GradeHistory, stamp: string): boolean =>
+/** Whether the code with hash `codeHash` has passed all of a part's scenarios. */
+export const isPartFinished = (part: Part, { passes }: GradeHistory, codeHash: string): boolean =>
   !passes?.[toMixedBasesKey(part.id)] &&
-  part.scenarios.every((id) => passes?.[id]?.stamp === stamp);
+  part.scenarios.every((id) => passes?.[id]?.stamp === codeHash);
 
-/** Whether the code with hash `stamp` has passed all of a lab's required parts. */
+/** Whether the code with hash `codeHash` has passed all of a lab's required parts. */
 export const isLabFinished = (
   { parts }: EditorLab,
   history: GradeHistory,
-  stamp: string,
-): boolean => parts.every((part) => part.challenge || isPartFinished(part, history, stamp));
+  codeHash: string,
+): boolean => parts.every((part) => part.challenge || isPartFinished(part, history, codeHash));
 
 /** Summarizes the latest results, for example "32 of 100 points, 5 extra". */
 export function describePoints({ parts }: EditorLab, { points, verdicts }: GradeHistory): string {

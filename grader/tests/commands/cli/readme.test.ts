@@ -7,6 +7,8 @@ import { QUOTED_ANSWER } from '../../support/quoted-answer.ts';
 import { OUTDATED, readRecorded } from '../../support/read-recorded.ts';
 
 const README = fs.readFileSync(path.join(ROOT, 'README.md'), 'utf8');
+const NOTE_FILE = 'notes/00-start-here.md';
+const NOTE = fs.readFileSync(path.join(ROOT, NOTE_FILE), 'utf8');
 const course = new Course();
 
 /** A copy of the course as a student first gets it, with the current version and the skeletons. */
@@ -16,9 +18,9 @@ for (const name of ['package.json', 'labs/lab1-rpc']) {
   fs.cpSync(path.join(ROOT, name), untouched.path(name), { recursive: true });
 }
 
-test("the report in the README is what a student's commands print", async () => {
+test("the report in note 00 and the README is what a student's commands print", async () => {
   const [, commands = '', printed = ''] =
-    /<!-- Printed by: (.*) -->\s+```text.*\n([\s\S]*?)```/.exec(README) ?? [];
+    /<!-- Printed by: (.*) -->\s+```text.*\n([\s\S]*?)```/.exec(NOTE) ?? [];
   const [reset = [], grade = []] = commands
     .split(' && ')
     .map((command) => command.replace('npm run ', '').replace(' -- ', ' ').split(' '));
@@ -26,11 +28,15 @@ test("the report in the README is what a student's commands print", async () => 
   const { out } = await untouched.run(grade);
   expect(out, "the report shows the student's code with its values").toContain('«');
   expect(out, 'the tests for leaks search for this line').toContain(QUOTED_ANSWER);
-  // Keep the README's Node version, so that the result doesn't depend on the local one.
+  // Keep the note's Node version, so that the result doesn't depend on the local one.
   const [node = ''] = /  Node [\d.]+$/m.exec(printed) ?? [];
   const report = `${out.trim().replace(/$/m, node)}\n`;
-  const current = README.replace(printed, () => report);
-  expect(readRecorded('README.md', current), OUTDATED).toBe(current);
+  const note = NOTE.replace(printed, () => report);
+  expect(readRecorded(NOTE_FILE, note), OUTDATED).toBe(note);
+
+  const [opening] = /^✗ at-most-once[^]*?(?=\n {2}The code)/m.exec(report);
+  const readme = README.replace(/(?<=```text\n)[^]*?(?=```)/, () => opening);
+  expect(readRecorded('README.md', readme), OUTDATED).toBe(readme);
 });
 
 test('a report shows the shrunk failure, its faults, and how to replay it', async () => {

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { readStepHints } from '../../../cli/commands/hint/step-hints.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { buildSite } from '../../../site/build-site.ts';
-import { parsePage } from '../../../site/markdown.ts';
+import { parsePage } from '../../../publish/markdown.ts';
 import { LABS } from '../../../labs/index.ts';
 import { findCommit, listReleases, readArchive } from '../../support/releases/recording.ts';
 

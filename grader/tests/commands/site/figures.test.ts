@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { todo } from '#harness';
-import { parsePage } from '../../../site/markdown.ts';
+import { parsePage } from '../../../publish/markdown.ts';
 import { ROOT } from '../../../engine/paths.ts';
 import { loadPlayFile } from '../../../engine/run/plays.ts';
 import { findLab } from '../../../labs/run-scenario.ts';

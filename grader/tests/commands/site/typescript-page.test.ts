@@ -6,7 +6,7 @@ import { deferred, World } from '#harness';
 import { ROOT } from '../../../engine/paths.ts';
 import { runCompiler } from '../../../engine/programs/type-errors.ts';
 import { readSource } from '../../../site/course.ts';
-import { parsePage } from '../../../site/markdown.ts';
+import { parsePage } from '../../../publish/markdown.ts';
 import { createTestFolder, writeFiles } from '../../support/temp-folder.ts';
 
 const IMPORT = /^import .*$/gm;

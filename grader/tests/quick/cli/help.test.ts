@@ -48,3 +48,11 @@ test.each([
 ] as const)('%s %s asks for help: %s', (name, args, expected) => {
   expect(asksForHelp(args.split(' '), name)).toBe(expected);
 });
+
+test('help opens with the six commands that a beginner needs, and repeats none', async () => {
+  const names = (await printed('help')).flatMap(
+    (line) => /^ {2}([a-z-]+) {2}/.exec(line)?.[1] ?? [],
+  );
+  expect(names.slice(0, 6)).toEqual(['grade', 'hint', 'replay', 'play', 'progress', 'notes']);
+  expect(names).toEqual([...new Set(names)]);
+});

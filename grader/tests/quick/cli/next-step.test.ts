@@ -288,6 +288,15 @@ test('among started labs, the most recently graded one is suggested', () => {
   expect(findNextLab([lab1, lab2], undefined)).toBe(lab1);
 });
 
+test("if no open lab is started, a skipped one isn't suggested first", () => {
+  const [lab1, lab4] = ['lab1', 'lab4'].map((id) => {
+    const { result, ...grade } = gradeWith(['not-started']);
+    return { ...grade, isSkeleton: true, result: { ...result, lab: findLab(id) } };
+  });
+  expect(findNextLab([lab1, lab4], findLab('lab3'))).toBe(lab4);
+  expect(findNextLab([lab1, lab4], undefined)).toBe(lab1);
+});
+
 test("the step list doesn't check off outdated passes", () => {
   const whole = gradeWith(['pass', 'fail']);
   const rows = whole.result.rows.map((row) => ({ ...row, steps: row.steps.slice(0, 1) }));

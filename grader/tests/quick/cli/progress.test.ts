@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   hoursLeft,
   progressLines,
@@ -61,7 +61,7 @@ test("a step that was once complete doesn't count toward the hours left", () => 
 });
 
 test('after a complete lab, the next one follows, even if an earlier one is open', () => {
-  const [lab1, lab2, lab3] = LABS;
+  const [lab1, lab2, lab3, lab4] = LABS;
   const findAfter = (done: Lab | undefined, last: Lab | undefined): Lab | undefined => {
     const labs = courseWith({}).map((one) => (one.lab === done ? passAll(one.lab) : one));
     return findUnfinishedLab(
@@ -70,8 +70,35 @@ test('after a complete lab, the next one follows, even if an earlier one is open
     )?.lab;
   };
   expect(findAfter(lab2, lab2)).toBe(lab3);
-  expect(findAfter(LABS[4], LABS[4])).toBe(lab1);
+  expect(findAfter(LABS[4], LABS[4]), 'a started lab comes before a skipped one').toBe(lab4);
   expect(findAfter(lab1, undefined)).toBe(lab2);
+});
+
+describe('a student who skips Lab 1', () => {
+  const [lab1, , lab3, , , lab6] = LABS;
+  const untouched = (lab) => ({ lab, points: 0, status: computeLabStatus({ lab }) });
+  const required = LABS.filter(({ elective }) => !elective).map(untouched);
+  const describeNext = (labs, current) =>
+    progressLines(labs, current, style)
+      .slice(labs.length + 2)
+      .join('\n');
+
+  test('is offered the three ways in before grading anything', () => {
+    expect(describeNext(required, undefined)).toMatch(/lab1-rpc.*\n.*lab3-raft.*\n.*lab6-gossip/);
+    expect(describeNext(required, lab1)).not.toContain('lab3-raft');
+  });
+
+  test("isn't told the hours of the skipped labs", () => {
+    expect(describeNext(required, lab3)).toMatch(/of Lab 3\.[^]*, 20–34 h for all of Lab 3\.$/);
+  });
+
+  test('chooses what follows a complete Lab 6', () => {
+    expect(describeNext([...required, passAll(lab6)], lab6)).toMatchInlineSnapshot(`
+      "Everything that you have started is complete. If you want more:
+        New to the field: labs/lab1-rpc/README.md#first-ten-minutes
+        Here for Raft:    labs/lab3-raft/README.md#if-this-is-your-first-lab"
+    `);
+  });
 });
 
 test("a lab with outdated passes isn't shown as done", () => {

@@ -113,7 +113,7 @@ async function gradeInOrder(grades: readonly Graded[]) {
     page = createPageResult(
       result,
       { ...context, ...runs },
-      { files: {}, stamp, history: page?.history },
+      { files: {}, codeHash: stamp, history: page?.history },
     );
   }
   const progress = readProgress();
@@ -175,11 +175,15 @@ test.each<[state: string, next: string, ...grades: Graded[]]>([
   expect(answers).toEqual(Object.fromEntries(Object.keys(answers).map((place) => [place, next])));
 });
 
-test.each<[state: string, ...grades: Graded[]]>([
-  ['a lab is complete without its challenge', ['lab1', { E: 'fail' }]],
-  ['every started part of Lab 7 is complete', ['lab7', ONLY_C]],
-])('if %s, the lab has no next step, and another lab follows', async (_, ...grades) => {
-  expect(await askAllPlaces(grades)).toEqual({ hint: 'A1', progress: 'A1', site: 'A1' });
+test('if a lab is complete without its challenge, another lab follows', async () => {
+  const answers = await askAllPlaces([['lab1', { E: 'fail' }]]);
+  expect(answers).toEqual({ hint: 'A1', progress: 'A1', site: 'A1' });
+});
+
+test('if every started part of Lab 7 is complete, progress offers the other ways in', async () => {
+  const grades: Graded[] = [['lab7', ONLY_C]];
+  expect(await askAllPlaces(grades)).toEqual({ hint: 'A1', site: 'A1' });
+  expect((await gradeInOrder(grades)).summary).toMatch(/started is complete.*lab1.*lab3.*lab6/);
 });
 
 const FAILED_A2: Graded = ['lab1a', { A2: 'fail' }, 'earlier code'];
@@ -264,4 +268,10 @@ test("passing a part's last step leads to its check, even after a skipped step",
     expect(advice).toMatch(/To grade it: npm run grade lab1a\b/);
   for (const advice of await listAdvice(...skipping, ['lab1a', { A4: 'fail' }]))
     expect(advice).not.toContain('check all of part');
+});
+
+test('grading an untouched elective makes it current, unless another lab is started', async () => {
+  const tryLab6: Graded = ['lab6a1', { A: 'skeleton' }];
+  expect((await gradeInOrder([tryLab6])).summary).toContain('npm run grade lab6a1');
+  expect((await gradeInOrder([['lab3a1'], tryLab6])).summary).not.toContain('Lab 6');
 });

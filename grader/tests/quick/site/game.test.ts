@@ -23,7 +23,7 @@ import { formatKey, Offers } from '../../../site/game/run/offers.ts';
 import { findOpponent, type Programs } from '../../../site/game/run/opponents.ts';
 import { playGame, type Position } from '../../../site/game/run/play-game.ts';
 import * as systems from '../../../site/game/run/systems.ts';
-import { parsePage } from '../../../site/markdown.ts';
+import { parsePage } from '../../../publish/markdown.ts';
 import { readRecordedGames } from '../../support/releases/recording.ts';
 import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 

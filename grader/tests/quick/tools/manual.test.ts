@@ -13,16 +13,32 @@ const sumHours = (parts) =>
     .map((end) => parts.reduce((sum, { hours }) => sum + Number(hours.split('–')[end]), 0))
     .join('–');
 
-test.each(LABS)("the README's table has the parts and hours of $id", ({ folder, parts }) => {
+const listRequiredParts = ({ parts }) => parts.filter((part) => !part.challenge);
+
+test.each(LABS)("the README's table has the hours of $id", (lab) => {
   const row = read('README.md')
     .split('\n')
-    .find((line) => line.startsWith('|') && line.includes(`labs/${folder}/`));
-  const [, , , count, hours] = row.split('|').map((cell) => cell.trim());
-  const graded = parts.filter((part) => !part.challenge);
-  const challenges = parts.filter((part) => part.challenge);
-  expect(count.split(',')[0]).toBe(String(graded.length));
-  expect(count.includes('challenge')).toBe(challenges.length > 0);
-  expect(hours).toBe(sumHours(graded) + (challenges[0] ? ` (+ ${sumHours(challenges)})` : ''));
+    .find((line) => line.startsWith('|') && line.includes(`labs/${lab.folder}/`));
+  expect(row.split('|').at(-2).trim()).toBe(sumHours(listRequiredParts(lab)));
+});
+
+test("the README's total is that of the required labs and their notes", () => {
+  const times = read('notes/README.md').matchAll(
+    /^## .*Lab [1-5]\n\n.* or ([\d.]+) (hours|minutes) of reading/gm,
+  );
+  const hours = [...times].map(([, count, unit]) => count / (unit === 'hours' ? 1 : 60));
+  const reading = Math.round(hours.reduce((a, b) => a + b));
+  const parts = LABS.filter(({ elective }) => !elective).flatMap(listRequiredParts);
+  const total = sumHours([...parts, { hours: `${reading}–${reading}` }]);
+  expect(read('README.md')).toContain(`${total} hours in all**, including ${reading} hours`);
+});
+
+test.each(LABS.filter(({ wayIn }) => wayIn))('the README offers $id as a way in', (lab) => {
+  const { audience, anchor } = lab.wayIn;
+  const line = read('README.md')
+    .split('\n')
+    .find((text) => text.includes(audience));
+  expect(line).toContain(`(labs/${lab.folder}/README.md#${anchor})`);
 });
 
 test('every scenario, part and step that the manual names exists', () => {

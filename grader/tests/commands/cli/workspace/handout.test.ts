@@ -266,7 +266,7 @@ describe('a handout', () => {
     expect(offering.map(([file]) => file)).toEqual([]);
     expect(findSpoilers(texts, listSpoilingLines())).toEqual([]);
     expect(findAnswerOffers(texts)).toEqual([]);
-    expect(texts.get('node_modules/partial-failure/README.md')).not.toContain(QUOTED_ANSWER);
+    expect([...texts].filter(([, text]) => text.includes(QUOTED_ANSWER))).toEqual([]);
     const commands = texts.get('AGENTS.md')?.match(/(?<=npm run )[\w-]+/g);
     expect(commands).toEqual(['progress', 'hint', 'explain', 'replay']);
     expect(

@@ -5,9 +5,9 @@ import { gunzipSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { beforeAll, expect, test } from 'vitest';
 import { SOURCES_FILE } from '../../../../engine/install/places.mjs';
-import { listCourseTree } from '../../../../site/linked/course-tree.ts';
-import { encodePath } from '../../../../site/linked/link-target.ts';
-import { isSpoiler } from '../../../../site/linked/spoilers.ts';
+import { listCourseTree } from '../../../../publish/course-tree.ts';
+import { encodePath } from '../../../../publish/link-target.ts';
+import { isSpoiler } from '../../../../publish/spoilers.ts';
 import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts';
 import { CLIENT, Folder, type Texts } from '../update/folders.ts';
 import { type } from '../update/real-course.ts';
@@ -262,7 +262,8 @@ test('init says briefly what it included and what it left out', () => {
   expect(printed).toMatch(/left out. To include one, link.*\n( {2}.*\n)* {2}draft.md\n/);
   expect(printed.split('\n').length).toBeLessThan(80);
   for (const file of PRIVATE) expect(printed).toContain(`${NOTE} links to ${file}, which`);
-  expect(printed).toMatch(/ {2}labs\/lab1-rpc\/client.ts\n[^]*originals -- --fix\n.*solving the/);
+  expect(printed).toMatch(/ {2}labs\/lab1-rpc\/client.ts\n[^]*bring your work along[^]*a skeleton/);
+  expect(printed, 'a student must not run this').not.toContain('originals -- --fix');
 });
 
 test.each(['clone', 'handout'])(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkLinks, parsePages } from '../../../../tools/check/links.ts';
-import { findHeadingToken, headingAnchor, parsePage } from '../../../../site/markdown.ts';
+import { findHeadingToken, headingAnchor, parsePage } from '../../../../publish/markdown.ts';
 import { checkNotes } from '../../../../tools/check/notes.ts';
 import { formatProblem } from '../../../../tools/check/problem.ts';
 import { checkReadingTimes } from '../../../../tools/check/reading-times.ts';

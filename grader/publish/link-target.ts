@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { unescape } from 'node:querystring';
 import MarkdownIt from 'markdown-it';
-import { escapeHtml } from '../../viewer/file/escape-html.ts';
-import { parsePage, renderSummaries, type Token } from '../markdown.ts';
+import { escapeHtml } from '../viewer/file/escape-html.ts';
+import { parsePage, renderSummaries, type Token } from './markdown.ts';
 
 const { utils } = new MarkdownIt();
 

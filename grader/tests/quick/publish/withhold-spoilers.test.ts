@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withholdSpoilers } from '../../../site/linked/withhold-spoilers.ts';
+import { withholdSpoilers } from '../../../publish/withhold-spoilers.ts';
 
 const NOTE = 'notes/12-raft-log.md';
 const SOLUTION = 'file=solutions/lab3-raft/votes.ts';

@@ -2,10 +2,10 @@
  * Tells the course's own files, which need no link to be published, from those that someone added.
  * Git can't tell: an instructor commits private files too, and a download has no history.
  */
-import { isCode } from '../../engine/install/locate-file.ts';
-import { isToolCode } from '../../engine/install/used-files.ts';
-import { findOriginal } from '../../engine/loader/skeletons.ts';
-import { LABS, type Lab } from '../../labs/index.ts';
+import { isCode } from '../engine/install/locate-file.ts';
+import { isToolCode } from '../engine/install/used-files.ts';
+import { findOriginal } from '../engine/loader/skeletons.ts';
+import { LABS, type Lab } from '../labs/index.ts';
 import { isTestOrPlay } from './lab-code.ts';
 
 const PACKAGES = 'class/queue engine/install/formatter engine/install/like-node site/editor';
@@ -15,9 +15,9 @@ const NAMES: Readonly<Record<string, string>> = {
   '*.md': 'AGENTS CHANGELOG CONTRIBUTING README SECURITY',
   '*': 'LICENSE package.json package-lock.json tsconfig.json vitest.config.ts',
   'docs/*.md': `
-    answers architecture authoring bring-your-own browser-grading commands design editor failures
-    formats grading histories language limits measurements own-protocol own-tests public story-api
-    story typescript workspace`,
+    README answers architecture authoring bring-your-own browser-grading commands design editor
+    failures formats grading histories language limits measurements own-protocol own-tests public
+    story-api story typescript workspace`,
   'docs/instructors/*.md': `
     add-a-lab class customizing exam-answers platforms submissions suites teaching term`,
   'docs/pictures/*.png': 'break-it preview run-dark run-light',

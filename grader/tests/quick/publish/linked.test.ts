@@ -1,10 +1,10 @@
 import path from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { listBriefly } from '../../../site/linked/describe-added.ts';
-import { encodePath, findLinkTarget, listUrls } from '../../../site/linked/link-target.ts';
-import { findPrivateReason } from '../../../site/linked/private-files.ts';
-import { parsePage } from '../../../site/markdown.ts';
+import { listBriefly } from '../../../publish/describe-added.ts';
+import { encodePath, findLinkTarget, listUrls } from '../../../publish/link-target.ts';
+import { findPrivateReason } from '../../../publish/private-files.ts';
+import { parsePage } from '../../../publish/markdown.ts';
 import { linkFolder } from '../../support/link-folder.ts';
 import { createTestFolder, writeFiles } from '../../support/temp-folder.ts';
 

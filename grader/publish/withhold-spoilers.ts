@@ -1,6 +1,6 @@
 /** Removes spoilers from a Markdown page. Handouts and sites both publish the result. */
 import path from 'node:path';
-import { listAllFences, parsePage, type CodeFence } from '../markdown.ts';
+import { listAllFences, parsePage, type CodeFence } from './markdown.ts';
 import { findSpoiler, isSpoiler, type SpoilerKind } from './spoilers.ts';
 
 /** The kinds of files that a page must not quote, and `answers` if it must not offer any. */
