@@ -1,4 +1,4 @@
-/** Limits on reading a class's files. The instructor guide also lists these numbers. */
+/** Limits on reading a class's files. The instructor guide lists the main ones. */
 
 /** Limits on the source files of each submitted lab. */
 export const MAX_FILES = 200;
