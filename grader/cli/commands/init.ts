@@ -3,6 +3,7 @@ import path from 'node:path';
 import { quoteForShell } from '../../engine/base/quote-for-shell.ts';
 import { UsageError } from '../../engine/base/usage-error.ts';
 import { ROOT } from '../../engine/paths.ts';
+import { findCurrentLab } from '../../engine/saved/grade-reports.ts';
 import { describeWriteError } from '../../engine/saved/write-errors.ts';
 import { loadSuite, type CustomSuite } from '../../engine/suites/load-suite.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
@@ -137,7 +138,7 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
     'It has its own copy of the course. To get started, run:',
     '',
     `  cd ${quoteForShell(typed)}`,
-    `  npm run grade ${labs[0]?.id}`,
+    `  npm run grade ${(findCurrentLab(labs) ?? labs[0])?.id}`,
     ...describeProtection(choices),
     ...(report.included.length > 0 ? ['', ...report.included] : []),
   ];

@@ -25,7 +25,8 @@ export function progressCommand(): Promise<number> {
       partsWithOldTests: findPartsWithOldTests(progress.lab, readScenarioRecord(progress.lab)),
     }))
     .filter((progress) => progress.isTaken || progress.lacksResults);
+  const shown = current ?? taken.findLast((progress) => progress.lacksResults);
   const style = detectStyle();
-  createPrinter(style)(...progressLines(taken, current?.lab, style));
+  createPrinter(style)(...progressLines(taken, shown?.lab, style));
   return Promise.resolve(0);
 }

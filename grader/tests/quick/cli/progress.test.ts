@@ -40,7 +40,7 @@ test('progress shows what is done, what comes next, and what to recheck', () => 
     Lab 2  MapReduce            0/100   7–13 h   A ·  B ·  C ·  D ·  E ·
     Lab 3  Raft                 0/100  20–34 h   A ·  B ·  C ·  D ·  E ·
     Lab 4  Key-value store      0/100  14–23 h   A 1/3  B ·  C ·  D ·
-           Not graded since your last edit: part A. To check: npm run grade lab4
+           Not graded since your last edit: part A. To check: npm run grade lab4a
     Lab 5  Sharded store        0/100  17–24 h   A ·  B ·  C ·  D ·
 
     Next: step A4 (back off, with jitter) of Lab 1. It failed when it was last
