@@ -59,6 +59,13 @@ class PreVotingServer extends ChallengeServer {
 
 /** Optional designs: "You may run a pre-vote before every election". */
 export const start = startWith({
-  createRaft: (env, servers, machine) =>
-    new PreVotingServer(env, servers, machine, { preVote: true }).start(),
+  createRaft(env, servers, machine) {
+    const server = new PreVotingServer(env, servers, machine, { preVote: true }).start();
+    // The server inherits `readIndex`, which its leadership can't serve, so don't offer it.
+    return {
+      status: () => server.status(),
+      propose: (command) => server.propose(command),
+      snapshot: (index, data) => server.snapshot(index, data),
+    };
+  },
 });
