@@ -10,6 +10,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'docs/measurements.md': 'docs/measurements.md',
   'docs/public.md': 'docs/public.md',
   'grader/check/import-rules.ts': 'grader/tools/check/import-rules.ts',
+  'grader/site/linked/own-files.ts': 'grader/publish/own-files.ts',
   'grader/start.mjs': 'grader/start.mjs',
   'grader/tests/releases/public-names.ts': 'grader/tests/support/releases/public-names.ts',
   'notes/decisions/03-clocks-begin-with-a-life.md':
