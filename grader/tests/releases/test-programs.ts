@@ -83,7 +83,7 @@ export async function testPrograms(release: string): Promise<void> {
     const { code, stdout } = await clone.type(OWN_RULES[1]);
     expect(code).toBe(1);
     // In the 1.2.0 suite, proof rows don't refer to events, so no source line is printed.
-    const next = release === '1.2.0' ? 'Code that ran, [^]*propose' : '\\S*consensus.ts:12';
+    const next = release === '1.2.0' ? "The sender's code, [^]*propose" : '\\S*consensus.ts:12';
     expect(stdout).toMatch(new RegExp(`n2  answers "ticket 1"\\s+${next}`));
   });
 
