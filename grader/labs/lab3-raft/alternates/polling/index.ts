@@ -1,6 +1,4 @@
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
-import { createPollingRaft } from './raft.ts';
+import { createRaft } from './raft.ts';
 
-export const start = startWith({
-  createRaft: createPollingRaft({ ticker: 23, tally: 9, sender: 11, committer: 170, applier: 310 }),
-});
+export const start = startWith({ createRaft });

@@ -116,3 +116,11 @@ export const createPollingRaft =
       },
     };
   };
+
+export const createRaft: CreateRaft = createPollingRaft({
+  ticker: 23,
+  tally: 9,
+  sender: 11,
+  committer: 170,
+  applier: 310,
+});
