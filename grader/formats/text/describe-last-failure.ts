@@ -26,5 +26,5 @@ export function describeLastFailure(
       ? `The run of ${row.id} that failed last time no longer ends with the same error.`
       : undefined;
   if (now === before) return undefined;
-  return `The first failure in ${row.id} has changed from ${before} to ${now}.`;
+  return `${row.id} now fails in a different way: ${now} instead of ${before}.`;
 }

@@ -31,8 +31,8 @@ const OTHER_ERROR = createRow('slow', 'A2', 'fail', 'no-throw', 'TypeError');
 
 test.each([
   ['its run passes', LATE, PASS, LATE, 'now passes, but slow fails in a different run'],
-  ['a hang has ended', createRow('slow', 'A2', 'hung'), undefined, LATE, 'no longer hung'],
-  ['a different rule is broken', THROWN, LATE, LATE, 'changed from no-throw to in-time'],
+  ['a hang has ended', createRow('slow', 'A2', 'hung'), undefined, LATE, 'instead of hung'],
+  ['a different rule is broken', THROWN, LATE, LATE, 'in-time instead of no-throw'],
   ['a different error is thrown', THROWN, OTHER_ERROR, OTHER_ERROR, 'the same error'],
 ])('the last failure is gone if %s', (_, last, replayed, now, words) => {
   expect(describeLastFailure({ ...last, replay: toReplay(replayed) }, [toGraded(now)])).toContain(
