@@ -6,11 +6,4 @@ export type IntendedChange = {
 };
 
 /** The scores that have changed on purpose since the newest release. Each release empties this. */
-export const INTENDED_CHANGES: readonly IntendedChange[] = [
-  {
-    changelog: 'A Raft that never applies entries',
-    differences: {
-      lab3: /^3b-(commit-what-agrees|any-history), answer B2: vacuous 0\/1 → fail 0\/1$/,
-    },
-  },
-];
+export const INTENDED_CHANGES: readonly IntendedChange[] = [];

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { launchChromium, type Page } from '../../../tools/browser/chromium.ts';
-import { BOARD_MOVES, CODE_BEFORE_ANSWER } from './recording.ts';
+import { BOARD_MOVES, CODE_BEFORE_ANSWER, SIDE_PANE_SHARE } from './recording.ts';
 
 async function replaceCode(tab: Page, text: string): Promise<void> {
   await tab.click('.cm-content');
@@ -41,9 +41,15 @@ async function continueFromAnswer(tab: Page, root: string): Promise<void> {
   await tab.waitForSelector('#step-A1.complete');
 }
 
+async function widenSidePane(tab: Page): Promise<void> {
+  await tab.focus('#side');
+  await tab.keyboard.press('ArrowRight');
+  await tab.waitForSelector(`#side[aria-valuenow="${SIDE_PANE_SHARE}"]`);
+}
+
 /**
  * Simulates a student who creates two files, deletes one, passes step A1, and plays on the board.
- * They then fail the first step of Lab 2, and continue from an answer in Lab 6.
+ * They then fail the first step of Lab 2, continue from an answer in Lab 6, and resize a pane.
  * @param root a clone with Lab 1 solved and the site built in `site/`
  * @returns all of `localStorage`, as JSON
  */
@@ -66,6 +72,7 @@ export async function recordEditor(root: string): Promise<string> {
   await playOnBoard(tab);
   await failOtherLab(tab, root);
   await continueFromAnswer(tab, root);
+  await widenSidePane(tab);
   const stored = await tab.evaluate<string>('JSON.stringify({ ...localStorage }, undefined, 2)');
   await browser.close();
   return stored;

@@ -1,0 +1,3 @@
+import { testProgramsAndUpdates } from '../test-release.ts';
+
+testProgramsAndUpdates('1.12.0');
