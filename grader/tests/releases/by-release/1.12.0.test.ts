@@ -1,3 +1,3 @@
-import { testProgramsAndUpdates } from '../test-release.ts';
+import { testUpdates } from '../test-updates.ts';
 
-testProgramsAndUpdates('1.12.0');
+testUpdates('1.12.0');
