@@ -1,6 +1,6 @@
 import type { NodeId } from '#harness';
-import { escapeControlChars } from '../engine/base/escape-control-chars.ts';
-import type { SourceLocation } from '../engine/loader/stack-mapper.ts';
+import { escapeControlChars } from '../util/escape-control-chars.ts';
+import type { SourceLocation } from '../engine/parent/bundle/stack-mapper.ts';
 import type { NodeExit } from './node-handle.ts';
 
 /** Explains why a node exited unexpectedly, such as a disk error or an exception in its code. */

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { gradingFolder } from '../engine/paths.ts';
-import { UsageError } from '../engine/base/usage-error.ts';
+import { gradingFolder } from '../course/paths.ts';
+import { UsageError } from '../util/usage-error.ts';
 import type { ClusterLab } from '../kit/cluster-lab.ts';
 import { LABS, type Lab } from '../labs/index.ts';
 

@@ -1,6 +1,6 @@
 import { describeReport, listUnskippedTests, toJson, type ReportWriter } from './results.ts';
 import { formatCostTitle } from '../kit/costs.ts';
-import type { GradeReport } from '../engine/saved/grade-reports.ts';
+import type { GradeReport } from '../practice/saved/grade-reports.ts';
 
 /**
  * Builds the leaderboard from the measured costs. Only passing scenarios are included, since a

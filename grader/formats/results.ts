@@ -1,6 +1,6 @@
-import type { GradeReport } from '../engine/saved/grade-reports.ts';
+import type { GradeReport } from '../practice/saved/grade-reports.ts';
 import { formatClaimAdvice } from '../kit/claims.ts';
-import { escapeLine } from '../engine/base/escape-control-chars.ts';
+import { escapeLine } from '../util/escape-control-chars.ts';
 import { LABS } from '../labs/index.ts';
 import { cutText } from '#harness';
 

@@ -1,8 +1,8 @@
 /** Lists the files in a course or a workspace, apart from those in private places. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { listWrittenNames } from '../engine/install/list-folder.mjs';
-import { findHome } from '../engine/install/locate-file.ts';
+import { listWrittenNames } from '../util/list-folder.mjs';
+import { findHome } from '../course/locate-file.ts';
 import { createOwnFileTest } from './own-files.ts';
 import { COURSE_FOLDER, findPrivatePlace } from './private-files.ts';
 

@@ -1,7 +1,7 @@
 /** Tells an instructor which of the files that they added were published, and which weren't. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { escapeControlChars } from '../engine/base/escape-control-chars.ts';
+import { escapeControlChars } from '../util/escape-control-chars.ts';
 import { findPrivatePlace } from './private-files.ts';
 
 const MAX_LINES = 20;

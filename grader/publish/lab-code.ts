@@ -1,12 +1,12 @@
 /** Tells the files that belong to a lab from those that someone added while solving it. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { STRING_OR_COMMENT } from '../engine/base/string-or-comment.ts';
-import { toPosixPath } from '../engine/base/to-posix-path.ts';
-import { listWrittenNames } from '../engine/install/list-folder.mjs';
-import { decodePage, isCode } from '../engine/install/locate-file.ts';
-import { findOriginal } from '../engine/loader/skeletons.ts';
-import { ROOT } from '../engine/paths.ts';
+import { STRING_OR_COMMENT } from '../util/string-or-comment.ts';
+import { toPosixPath } from '../util/to-posix-path.ts';
+import { listWrittenNames } from '../util/list-folder.mjs';
+import { decodePage, isCode } from '../course/locate-file.ts';
+import { findOriginal } from '../course/skeletons.ts';
+import { ROOT } from '../course/paths.ts';
 import type { Lab } from '../labs/index.ts';
 import { listLinkedFiles } from './link-target.ts';
 

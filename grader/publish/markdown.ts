@@ -1,6 +1,6 @@
 import { unescape } from 'node:querystring';
 import MarkdownIt from 'markdown-it';
-import { normalizeLineEnds } from '../engine/base/normalize-line-ends.ts';
+import { normalizeLineEnds } from '../util/normalize-line-ends.ts';
 
 const markdown = new MarkdownIt({ html: true });
 export type Token = ReturnType<typeof markdown.parse>[number];

@@ -2,11 +2,11 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { toPosixPath } from '../engine/base/to-posix-path.ts';
-import { HANDOUT } from '../engine/install/handout.ts';
-import { isCode } from '../engine/install/locate-file.ts';
-import { RECORD_FILE, SOURCES_FILE } from '../engine/install/places.mjs';
-import { ROOT } from '../engine/paths.ts';
+import { toPosixPath } from '../util/to-posix-path.ts';
+import { HANDOUT } from '../course/install/handout.ts';
+import { isCode } from '../course/locate-file.ts';
+import { RECORD_FILE, SOURCES_FILE } from '../course/install/places.mjs';
+import { ROOT } from '../course/paths.ts';
 import { LABS } from '../labs/index.ts';
 import { listPublishableCode } from './lab-code.ts';
 import { isNamedFile } from './own-files.ts';

@@ -1,5 +1,5 @@
 /** Lists the files that give something away. Handouts and sites both use this list. */
-import { EXAM_ANSWERS } from '../engine/install/handout.ts';
+import { EXAM_ANSWERS } from '../course/install/handout.ts';
 
 /** A `solution` is any of a lab's answers, correct or not. A `test` is a hidden scenario. */
 export type SpoilerKind = 'solution' | 'test' | 'exam';

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { build, transform } from 'esbuild';
-import { ROOT } from '../engine/paths.ts';
+import { ROOT } from '../course/paths.ts';
 import type { SearchSection } from './search-section.ts';
 
 const readFile = (file: string): string => fs.readFileSync(path.join(ROOT, file), 'utf8');

@@ -2,8 +2,8 @@
  * Plots two of a scenario's costs for the student's code, along with the reference solution's costs
  * and the limits.
  */
-import { readCostRecord } from '../engine/saved/cost-record.ts';
-import { readSuite } from '../engine/suites/suite.ts';
+import { readCostRecord } from '../practice/saved/cost-record.ts';
+import { readSuite } from '../engine/parent/scenarios/suite.ts';
 import { formatCostTitle, formatCostValue, type Cost, type Measurements } from '../kit/costs.ts';
 import type { Lab } from '../labs/index.ts';
 import { html, type Html } from './html.ts';

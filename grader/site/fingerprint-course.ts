@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { listWrittenNames } from '../engine/install/list-folder.mjs';
-import { WORKSPACE } from '../engine/paths.ts';
+import { listWrittenNames } from '../util/list-folder.mjs';
+import { WORKSPACE } from '../course/paths.ts';
 import { LABS } from '../labs/index.ts';
 
 /** The folders to check for changes. Subfolders aren't checked. */

@@ -6,7 +6,7 @@ import { listLevels } from './game/programs.ts';
 import { html, Html } from './html.ts';
 import { renderLabCards } from './lab-cards.ts';
 import { DESCRIPTION, type PageBody } from './page-layout.ts';
-import { findUnfinishedLab, findStepToShow } from '../engine/grading/lab-status.ts';
+import { findUnfinishedLab, findStepToShow } from '../engine/parent/score/lab-status.ts';
 import type { Progress } from './progress.ts';
 import { findStartUrl, findStepUrl } from './step-url.ts';
 

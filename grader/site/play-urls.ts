@@ -3,7 +3,7 @@ import type { SitePage } from './course.ts';
 import { parseRunName } from './figures/run/recorded-run.ts';
 import { NO_CHANGES } from './figures/run/run-changes.ts';
 import { formatLink } from './figures/run/run-link.ts';
-import { loadPlays } from '../engine/run/plays.ts';
+import { loadPlays } from '../programs/plays.ts';
 import { LABS } from '../labs/index.ts';
 
 /** URLs with keys such as `lab1 lost-reply`. A bare lab ID maps to the lab's first play. */

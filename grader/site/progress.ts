@@ -1,19 +1,19 @@
 /** Reads the student's progress from `.grades/`. */
-import { computeLabStatus } from '../engine/grading/lab-status.ts';
-import { readClaimRecord } from '../engine/saved/claim-record.ts';
-import { isInStudentCopy } from '../engine/install/handout.ts';
-import { findCurrentLab, readBestScore, readLastReport } from '../engine/saved/grade-reports.ts';
-import { countLatestPoints, readScenarioRecord } from '../engine/saved/scenario-record.ts';
+import { computeLabStatus } from '../engine/parent/score/lab-status.ts';
+import { readClaimRecord } from '../practice/saved/claim-record.ts';
+import { isInStudentCopy } from '../course/install/handout.ts';
+import { findCurrentLab, readBestScore, readLastReport } from '../practice/saved/grade-reports.ts';
+import { countLatestPoints, readScenarioRecord } from '../practice/saved/scenario-record.ts';
 import {
   findOutdatedFailures,
   readPassHashes,
   findOutdatedParts,
-} from '../engine/saved/pass-record.ts';
-import { readStepRecord } from '../engine/saved/step-record.ts';
+} from '../practice/saved/pass-record.ts';
+import { readStepRecord } from '../practice/saved/step-record.ts';
 import type { CourseState } from '../formats/text/progress-lines.ts';
 import { ASSIGNED_LABS, type Lab, type Part } from '../labs/index.ts';
 import type { SitePage } from './course.ts';
-import { listUnprovenParts } from '../engine/grading/pass-history.ts';
+import { listUnprovenParts } from '../practice/progress/pass-history.ts';
 
 export type LabProgress = CourseState & {
   /** False for an elective that the student hasn't started or chosen to begin with. */

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { findUsedFiles } from '../engine/install/used-files.ts';
-import { findHome, isCode } from '../engine/install/locate-file.ts';
+import { findUsedFiles } from '../course/used-files.ts';
+import { findHome, isCode } from '../course/locate-file.ts';
 import { listCourseTree } from '../publish/course-tree.ts';
 import { describeIncluded, describeUnlinked } from '../publish/describe-added.ts';
 import { createOwnFileTest } from '../publish/own-files.ts';

@@ -1,5 +1,5 @@
 import type { Rule } from '../kit/monitor.ts';
-import { describeWhereChecked } from '../engine/grading/describe-rule.ts';
+import { describeWhereChecked } from '../engine/parent/explain/describe-rule.ts';
 import { loadKit } from '../labs/run-scenario.ts';
 import { LABS, type Lab } from '../labs/index.ts';
 import type { SitePage } from './course.ts';

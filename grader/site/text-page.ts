@@ -1,5 +1,5 @@
 /** Renders the pages that show a Markdown or source file from the repository. */
-import { findOriginal } from '../engine/loader/skeletons.ts';
+import { findOriginal } from '../course/skeletons.ts';
 import { adaptForBrowser } from './adapt-for-browser.ts';
 import { addAnswerOffers } from './answers/answer-offer.ts';
 import { readSource, type SitePage } from './course.ts';

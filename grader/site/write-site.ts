@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { toPosixPath } from '../engine/base/to-posix-path.ts';
-import { listWrittenNames } from '../engine/install/list-folder.mjs';
-import { isInside } from '../engine/loader/find-file.ts';
+import { toPosixPath } from '../util/to-posix-path.ts';
+import { listWrittenNames } from '../util/list-folder.mjs';
+import { isInside } from '../util/find-file.ts';
 import type { SiteFiles } from './build-site.ts';
 import { encodePath } from '../publish/link-target.ts';
 

@@ -1,9 +1,9 @@
 // `npm run format`. Plain JavaScript, so that it needs no packages but the formatter.
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
-import { installPackages } from '../engine/install/install-packages.mjs';
+import { installPackages } from '../course/install/install-packages.mjs';
 
-const folder = path.resolve(import.meta.dirname, '../engine/install/formatter');
+const folder = path.resolve(import.meta.dirname, '../course/install/formatter');
 try {
   const installed = await installPackages(folder, 'the formatter');
   const args = [path.join(installed, 'node_modules/oxfmt/bin/oxfmt'), ...process.argv.slice(2)];

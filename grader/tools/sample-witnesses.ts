@@ -1,9 +1,9 @@
 import { createDice } from '#harness';
-import { runConcurrently } from '../engine/base/run-concurrently.ts';
-import { deriveSeedKey } from '../engine/base/salt.ts';
-import { createSeed } from '../engine/base/seeds.ts';
-import type { SeedLimits } from '../engine/grading/seed-limits.ts';
-import type { TaskRunner } from '../engine/host/host-pool.ts';
+import { runConcurrently } from '../util/run-concurrently.ts';
+import { deriveSeedKey } from '../engine/parent/scenarios/salt.ts';
+import { createSeed } from '../engine/protocol/seeds.ts';
+import type { SeedLimits } from '../engine/parent/scenarios/seed-limits.ts';
+import type { TaskRunner } from '../engine/parent/pool/host-pool.ts';
 import { runSoakSeeds, type SoakOptions, type SoakSubject } from './soak-pieces.ts';
 import { listWitnessOdds, sumChances, type WitnessSample } from './witness-odds.ts';
 

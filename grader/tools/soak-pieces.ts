@@ -1,7 +1,7 @@
-import { runConcurrently } from '../engine/base/run-concurrently.ts';
-import { deriveSeed } from '../engine/base/salt.ts';
-import type { TaskRunner } from '../engine/host/host-pool.ts';
-import type { ScenarioResult, Seed } from '../engine/host/protocol.ts';
+import { runConcurrently } from '../util/run-concurrently.ts';
+import { deriveSeed } from '../engine/parent/scenarios/salt.ts';
+import type { TaskRunner } from '../engine/parent/pool/host-pool.ts';
+import type { ScenarioResult, Seed } from '../engine/protocol/messages.ts';
 
 /** The batch size. An interrupted soak loses only the batches in progress. */
 const SEEDS_PER_TASK = 100;

@@ -13,7 +13,7 @@
  * `soak --witnesses` writes every hit rate to .grades/soak-labN.tsv. A second run samples only the
  * programs and scenarios whose code has changed.
  */
-import type { SeedLimits } from '../engine/grading/seed-limits.ts';
+import type { SeedLimits } from '../engine/parent/scenarios/seed-limits.ts';
 
 /** The highest acceptable chance that a correct program loses points in a lab to unlucky seeds. */
 export const MAX_MISS_CHANCE = 1e-4;

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '#harness';
-import type { Recording } from '../engine/recording/recording.ts';
+import type { Recording } from '../engine/protocol/recording.ts';
 
 /** The parts of a rule's description that the viewer shows. */
 export type RuleSummary = {

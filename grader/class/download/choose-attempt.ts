@@ -1,6 +1,6 @@
 /** Decides which of a student's attempts (uploads) counts toward their grade for a lab. */
 import path from 'node:path';
-import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
+import { listLabFiles } from '../../engine/parent/submission/dependency-labs.ts';
 import type { Lab } from '../../labs/index.ts';
 import { digestProgram, isOnlyInLedger } from '../term/merge-attempts.ts';
 import { toInstant, type Moment } from './parse-time.ts';

@@ -1,8 +1,8 @@
 /** Reads the submissions in a platform's download. They are matched to students later. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { listLabFiles } from '../../engine/parent/submission/dependency-labs.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { FilesByLab } from '../submission/choose-files.ts';
 import { findSubmissionFolders, type SubmissionFolder } from './find-submission-folders.ts';

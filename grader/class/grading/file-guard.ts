@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { GraderFault } from '../../engine/faults/grader-fault.ts';
-import { isInside } from '../../engine/loader/find-file.ts';
-import { fingerprint } from '../../engine/loader/kept-bundle.mjs';
-import { displayPath, ROOT } from '../../engine/paths.ts';
+import { GraderFault } from '../../util/grader-fault.ts';
+import { isInside } from '../../util/find-file.ts';
+import { fingerprint } from '../../course/kept-bundle.mjs';
+import { displayPath, ROOT } from '../../course/paths.ts';
 
 const readStats = (file: string): fs.Stats | undefined =>
   fs.statSync(file, { throwIfNoEntry: false });

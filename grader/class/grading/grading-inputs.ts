@@ -1,15 +1,15 @@
 /** Loads the course and the suite, and computes the version hash that results are saved with. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { GraderFault } from '../../engine/faults/grader-fault.ts';
-import { INSTALLED_LIST } from '../../engine/install/find-package-problem.mjs';
-import { LOAD_STARTED_AT } from '../../engine/loader/kept-bundle.mjs';
-import { displayPath, ROOT } from '../../engine/paths.ts';
-import { loadSuite, type CustomSuite } from '../../engine/suites/load-suite.ts';
-import { readVersionedInputs } from '../../engine/suites/outside-inputs.ts';
-import { readCourseImports } from '../../engine/suites/read-course-imports.ts';
-import { readSuiteFiles } from '../../engine/suites/suite-files.ts';
-import { readSuite } from '../../engine/suites/suite.ts';
+import { GraderFault } from '../../util/grader-fault.ts';
+import { INSTALLED_LIST } from '../../course/install/find-package-problem.mjs';
+import { LOAD_STARTED_AT } from '../../course/kept-bundle.mjs';
+import { displayPath, ROOT } from '../../course/paths.ts';
+import { loadSuite, type CustomSuite } from '../../suites/load-suite.ts';
+import { readVersionedInputs } from '../../suites/outside-inputs.ts';
+import { readCourseImports } from '../../suites/read-course-imports.ts';
+import { readSuiteFiles } from '../../suites/suite-files.ts';
+import { readSuite } from '../../engine/parent/scenarios/suite.ts';
 import { LABS } from '../../labs/index.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { listCourseFiles, readCourseVersion } from './course-version.ts';

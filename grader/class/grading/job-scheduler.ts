@@ -1,5 +1,9 @@
-import { chooseJobs, countDefaultJobs, readMachine } from '../../engine/host/default-jobs.ts';
-import { findMemoryLimit } from '../../engine/host/memory-limit.ts';
+import {
+  chooseJobs,
+  countDefaultJobs,
+  readMachine,
+} from '../../engine/parent/pool/default-jobs.ts';
+import { findMemoryLimit } from '../../engine/parent/pool/memory-limit.ts';
 
 /** How many hosts (sandboxed processes) a submission may use while it shares the machine. */
 export type HostShare = { hosts: number; onChange?: (hosts: number) => void };

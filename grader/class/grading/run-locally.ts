@@ -1,6 +1,6 @@
-import { runConcurrently } from '../../engine/base/run-concurrently.ts';
-import { describeWriteError } from '../../engine/saved/write-errors.ts';
-import type { CustomSuite } from '../../engine/suites/load-suite.ts';
+import { runConcurrently } from '../../util/run-concurrently.ts';
+import { describeWriteError } from '../../util/write-errors.ts';
+import type { CustomSuite } from '../../suites/load-suite.ts';
 import type { ClassTask, RunTasks } from './grade-class.ts';
 import { gradeJob, type JobResult } from './grade-job.ts';
 import { CHANGED_AT_STARTUP, loadGradingInputs, type GradingInputs } from './grading-inputs.ts';

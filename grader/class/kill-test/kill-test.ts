@@ -5,8 +5,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { bundlePrograms } from '../../engine/loader/host-bundle.ts';
-import { ROOT } from '../../engine/paths.ts';
+import { bundlePrograms } from '../../engine/parent/bundle/host-bundle.ts';
+import { ROOT } from '../../course/paths.ts';
 import { parseCsv } from '../tables/csv.ts';
 import { killTestScore, killTestStudent } from './kill-test-child.ts';
 

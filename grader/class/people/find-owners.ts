@@ -1,6 +1,6 @@
 /** Assigns each attempt (upload) to students, using the instructor's decisions and the roster. */
 import path from 'node:path';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { matchStudents } from './match-students.ts';
 import type { Attempt } from '../download/read-download.ts';
 import { warnAboutRoundedIds, type Roster } from './roster.ts';

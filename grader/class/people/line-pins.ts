@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs';
 import * as z from 'zod';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { writeClassFile } from '../tables/class-files.ts';
 import type { Decision } from './decision.ts';
 import type { Roster } from './roster.ts';

@@ -1,5 +1,5 @@
 /** Parses the rows of the decisions file that set a deadline, submission time or score. */
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { parseDeadline, parseMoment, type Moment } from '../download/parse-time.ts';
 import { quote } from '../submission/items.ts';
 import type { Decision } from './decision.ts';

@@ -1,5 +1,5 @@
 /** Reads a class roster exported from a course platform or a spreadsheet. */
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { isFilled, type CsvLine } from '../tables/csv.ts';
 import { countKnownHeaders, findColumns, type RosterColumns } from './roster-columns.ts';
 import { readSheet, type Sheet } from '../tables/read-sheet.ts';

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
-import { ROOT, solutionFolder } from '../../engine/paths.ts';
+import { ROOT, solutionFolder } from '../../course/paths.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { readCourseVersion } from '../grading/course-version.ts';
 import type { ClassTask } from '../grading/grade-class.ts';

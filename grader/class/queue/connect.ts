@@ -6,10 +6,10 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import net from 'node:net';
 import path from 'node:path';
-import { escapeControlChars } from '../../engine/base/escape-control-chars.ts';
-import { installPackages } from '../../engine/install/install-packages.mjs';
-import { ROOT } from '../../engine/paths.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { escapeControlChars } from '../../util/escape-control-chars.ts';
+import { installPackages } from '../../course/install/install-packages.mjs';
+import { ROOT } from '../../course/paths.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { pack, unpack, WorkerSetupError, type Rejection } from './wire.ts';
 
 type JobState = 'completed' | 'failed' | 'unknown' | 'active' | 'waiting' | 'prioritized';

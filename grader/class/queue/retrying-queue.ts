@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startAwakeTimer, type AwakeTimer } from '../../engine/faults/awake-timer.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { startAwakeTimer, type AwakeTimer } from '../../util/awake-timer.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import {
   describeQueueError,
   isConfigurationError,

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { formatCount } from '../../formats/text/format-count.ts';
-import { ROOT } from '../../engine/paths.ts';
+import { ROOT } from '../../course/paths.ts';
 import type { Rule } from '../../kit/monitor.ts';
 import { escapeHtml } from '../../viewer/file/escape-html.ts';
 import {

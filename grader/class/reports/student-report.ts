@@ -2,23 +2,23 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { gradeReportLines } from '../../formats/text/grade-report.ts';
 import { createStyle } from '../../formats/text/terminal-style.ts';
-import { escapeLine } from '../../engine/base/escape-control-chars.ts';
-import type { Grade } from '../../engine/grade.ts';
+import { escapeLine } from '../../util/escape-control-chars.ts';
+import type { Grade } from '../../engine/parent/grade.ts';
 import { activeRules } from '../../engine/run/run.ts';
-import { shownRun } from '../../engine/run/shown-run.ts';
-import { readSuite } from '../../engine/suites/suite.ts';
-import { formatReplayCommand } from '../../engine/grading/replay-command.ts';
-import type { GradedScenario } from '../../engine/grading/score.ts';
+import { shownRun } from '../../engine/parent/score/shown-run.ts';
+import { readSuite } from '../../engine/parent/scenarios/suite.ts';
+import { formatReplayCommand } from '../../engine/parent/score/replay-command.ts';
+import type { GradedScenario } from '../../engine/parent/score/score.ts';
 import {
   hideScenarios,
   mapOwnFailures,
   withoutReplay,
-} from '../../engine/suites/hide-scenarios.ts';
-import type { CustomSuite } from '../../engine/suites/load-suite.ts';
+} from '../../engine/parent/score/hide-scenarios.ts';
+import type { CustomSuite } from '../../suites/load-suite.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import { packDocument, unpackDocument, type PackedDocument } from '../../viewer/packed-document.ts';
 import type { RunDocument } from '../../viewer/run-document.ts';
-import { findFirstFailure } from '../../engine/grading/order-failures.ts';
+import { findFirstFailure } from '../../engine/parent/explain/order-failures.ts';
 
 export type StudentReport = {
   readonly text: string;

@@ -1,4 +1,8 @@
-import { buildProgramAfter, readAnswers, type ProgramFiles } from '../../engine/answers/answers.ts';
+import {
+  buildProgramAfter,
+  readAnswers,
+  type ProgramFiles,
+} from '../../programs/answers/answers.ts';
 import type { GradeTarget } from '../../kit/manifest.ts';
 
 /**

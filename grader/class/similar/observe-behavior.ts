@@ -1,17 +1,17 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { BundleError } from '../../engine/loader/bundle-submission.ts';
-import { openLabPool } from '../../engine/grade.ts';
-import { solutionEntry } from '../../engine/paths.ts';
-import { runConcurrently } from '../../engine/base/run-concurrently.ts';
-import { readSubmission } from '../../engine/programs/submission.ts';
-import { chooseScenarios } from '../../engine/suites/choose-scenarios.ts';
+import { BundleError } from '../../engine/parent/bundle/bundle-submission.ts';
+import { openLabPool } from '../../engine/parent/grade.ts';
+import { solutionEntry } from '../../course/paths.ts';
+import { runConcurrently } from '../../util/run-concurrently.ts';
+import { readSubmission } from '../../engine/parent/submission/submission.ts';
+import { chooseScenarios } from '../../engine/parent/scenarios/choose-scenarios.ts';
 import type { GradeTarget, Lab } from '../../kit/manifest.ts';
 import { readBehavior, type Behaviors } from './behavior.ts';
 import { listAnswerPrograms } from './list-answer-programs.ts';
 import type { ClassSubmission } from '../download/read-download.ts';
 import { unpackLabs } from '../submission/unpack-labs.ts';
-import { createSeed } from '../../engine/base/seeds.ts';
+import { createSeed } from '../../engine/protocol/seeds.ts';
 
 /** The number of events to keep per run. More wouldn't improve the comparison. */
 const MAX_EVENTS = 3000;

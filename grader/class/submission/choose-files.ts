@@ -1,12 +1,12 @@
 /** Selects the files to grade: those that the assignment asks for, and everything they import. */
 import path from 'node:path';
-import { toPosixPath } from '../../engine/base/to-posix-path.ts';
-import { listCandidates } from '../../engine/loader/find-file.ts';
-import { locateImport } from '../../engine/loader/locate-import.ts';
-import { decodeSource } from '../../engine/loader/plain-file.ts';
-import { describeReplacedFiles } from '../../engine/loader/replaced-files.ts';
-import { isOriginalText } from '../../engine/loader/skeletons.ts';
-import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
+import { toPosixPath } from '../../util/to-posix-path.ts';
+import { listCandidates } from '../../util/find-file.ts';
+import { locateImport } from '../../engine/parent/bundle/locate-import.ts';
+import { decodeSource } from '../../util/plain-file.ts';
+import { describeReplacedFiles } from '../../engine/parent/bundle/replaced-files.ts';
+import { isOriginalText } from '../../course/skeletons.ts';
+import { listLabFiles } from '../../engine/parent/submission/dependency-labs.ts';
 import type { Lab } from '../../labs/index.ts';
 import { findOriginalName } from './copy-names.ts';
 import { formatLimit, quote, RefusedError, type Item } from './items.ts';

@@ -1,6 +1,6 @@
 /** Recursively searches a submission, including nested archives, for folders that contain a lab. */
-import { decodeSource } from '../../engine/loader/plain-file.ts';
-import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
+import { decodeSource } from '../../util/plain-file.ts';
+import { listLabFiles } from '../../engine/parent/submission/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { isArchive, openArchive } from './archives.ts';
 import { findOriginalName } from './copy-names.ts';

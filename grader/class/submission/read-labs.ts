@@ -1,6 +1,9 @@
 /** Reads the labs in a submission. Shared by `--entry`, `npm run class` and the autograder. */
-import { listOriginalTexts } from '../../engine/loader/skeletons.ts';
-import { listLabFiles, listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
+import { listOriginalTexts } from '../../course/skeletons.ts';
+import {
+  listLabFiles,
+  listDependencyLabs,
+} from '../../engine/parent/submission/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { chooseFiles, type ChosenFiles, type LabFiles } from './choose-files.ts';
 import { findOriginalName } from './copy-names.ts';

@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
-import { GRADES_FOLDER } from '../../engine/paths.ts';
+import { listDependencyLabs } from '../../engine/parent/submission/dependency-labs.ts';
+import { GRADES_FOLDER } from '../../course/paths.ts';
 import type { Lab } from '../../labs/index.ts';
 import { readOneSubmission } from '../download/read-one-submission.ts';
 import type { FilesByLab } from './choose-files.ts';

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { isInside } from '../../engine/loader/find-file.ts';
-import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
+import { isInside } from '../../util/find-file.ts';
+import { writeFileAtomic } from '../../util/write-file-atomic.ts';
 import { LABS } from '../../labs/index.ts';
 import type { FilesByLab } from './choose-files.ts';
 

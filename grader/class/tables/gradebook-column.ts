@@ -1,10 +1,10 @@
 /** Implements `--column`, which writes grades into an existing column of a platform's gradebook. */
 import { formatCell, isFormula } from '../../formats/csv.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import type { CsvLine } from './csv.ts';
 import { isPointsPossible, type Roster } from '../people/roster.ts';
 import { quote } from '../submission/items.ts';
-import { encodeText } from '../../engine/base/decode-text.ts';
+import { encodeText } from '../../util/decode-text.ts';
 
 const simplify = (name: string): string =>
   name.normalize().toLowerCase().replaceAll(/\s+/g, ' ').trim();

@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { explainFailedWrite, type ClassFiles } from './class-files.ts';
 
 const HEARTBEAT_MS = 500;

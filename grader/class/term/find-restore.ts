@@ -5,7 +5,7 @@
  */
 import fs from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { readNumber } from '../tables/cells.ts';
 import type { ClassFiles } from '../tables/class-files.ts';
 import { findBackupTable, hasSameFacts, listBackups, type BackupFiles } from './backups.ts';

@@ -1,5 +1,5 @@
 /** Keeps a column's saved state attached to it when its header changes in the gradebook. */
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import type { Roster } from '../people/roster.ts';
 import { quote } from '../submission/items.ts';
 import { listKeys, showKey } from '../tables/cells.ts';

@@ -3,7 +3,7 @@
  * a logged score is treated as computed by the grader, and any other cell as a manual grade.
  */
 import path from 'node:path';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { parsePlainName, parsePlatformName, type ParsedName } from '../download/platform-names.ts';
 import type { Attempt } from '../download/read-download.ts';
 import { isSuspectZero } from '../grading/grade-job.ts';

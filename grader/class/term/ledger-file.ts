@@ -1,7 +1,7 @@
 /** Reads the ledger (a grade table's saved state), and updates it atomically with the table. */
 import fs from 'node:fs';
-import { UsageError } from '../../engine/base/usage-error.ts';
-import { renameWithRetry } from '../../engine/install/rename-with-retry.mjs';
+import { UsageError } from '../../util/usage-error.ts';
+import { renameWithRetry } from '../../util/rename-with-retry.mjs';
 import { explainFailedWrite, writeClassFile, type ClassFiles } from '../tables/class-files.ts';
 import { digestOf, FORMAT, Ledger } from './ledger.ts';
 import { renameFields } from './stored-names.ts';

@@ -2,8 +2,8 @@
  * Merges the attempts (uploads) from earlier grading runs with those in the current download, so
  * that grading a partial download loses no grades.
  */
-import { listReleasedTexts } from '../../engine/loader/skeletons.ts';
-import { listDependencyLabs } from '../../engine/programs/dependency-labs.ts';
+import { listReleasedTexts } from '../../course/skeletons.ts';
+import { listDependencyLabs } from '../../engine/parent/submission/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { Attempt } from '../download/read-download.ts';
 import { addTo } from '../people/people.ts';

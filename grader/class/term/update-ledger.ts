@@ -1,5 +1,5 @@
 /** Brings the ledger up to date with this run's gradebook columns, roster and submissions. */
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import type { Attempt } from '../download/read-download.ts';
 import { findNamedStudents } from '../people/decisions.ts';
 import { findOwners, type MatchHistory, type Owner, type Owners } from '../people/find-owners.ts';

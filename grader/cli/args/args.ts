@@ -3,7 +3,7 @@
  * commander. Our own code resolves lab and scenario names, and suggests corrections.
  */
 import { parseArgs } from 'node:util';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import {
   COMMANDS,
   listFlags,

@@ -1,10 +1,10 @@
 /** Decides which tests a command runs, so that all commands grade an assignment in the same way. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { UsageError } from '../../engine/base/usage-error.ts';
-import { findDefaultSuite } from '../../engine/install/handout.ts';
-import { ROOT } from '../../engine/paths.ts';
-import { loadSuite, type CustomSuite } from '../../engine/suites/load-suite.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import { findDefaultSuite } from '../../course/install/handout.ts';
+import { ROOT } from '../../course/paths.ts';
+import { loadSuite, type CustomSuite } from '../../suites/load-suite.ts';
 import type { GradeTarget } from '../../kit/manifest.ts';
 import { ASSIGNED_LABS, LABS, toAssignedLab, type Lab } from '../../labs/index.ts';
 import type { Flags } from '../commands/declarations/index.ts';

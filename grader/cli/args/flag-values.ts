@@ -1,5 +1,5 @@
 /** Parsers for flag values. On invalid input, each throws a UsageError with the expected format. */
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 
 const MS_OF_UNIT: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 

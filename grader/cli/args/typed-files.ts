@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { toPosixPath } from '../../engine/base/to-posix-path.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { toPosixPath } from '../../util/to-posix-path.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { resolveTypedPath } from './typed-path.ts';
-import { listFolder } from '../../engine/install/list-folder.mjs';
+import { listFolder } from '../../util/list-folder.mjs';
 
 export type TypedFile = { readonly name: string; readonly file: string };
 

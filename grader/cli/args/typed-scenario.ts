@@ -1,8 +1,8 @@
 /** Resolves a scenario ID from the command line, so that all commands know the same scenarios. */
-import { UsageError } from '../../engine/base/usage-error.ts';
-import { studentEntry } from '../../engine/paths.ts';
-import { findCurrentLab } from '../../engine/saved/grade-reports.ts';
-import { readSecondLookSeeds } from '../../engine/saved/saved-failures.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import { studentEntry } from '../../course/paths.ts';
+import { findCurrentLab } from '../../practice/saved/grade-reports.ts';
+import { readSecondLookSeeds } from '../../practice/saved/saved-failures.ts';
 import { allScenarioIds, findPartOfScenario } from '../../kit/manifest.ts';
 import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
 import { didYouMean } from './did-you-mean.ts';

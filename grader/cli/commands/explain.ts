@@ -1,9 +1,9 @@
 import { readSingleName } from '../args/args.ts';
 import { resolveAssignment } from '../args/assignment.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
-import { describeWhereChecked } from '../../engine/grading/describe-rule.ts';
-import { readNewestReport } from '../../engine/saved/grade-reports.ts';
-import { findLatestViolation } from '../../engine/saved/latest-violation.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import { describeWhereChecked } from '../../engine/parent/explain/describe-rule.ts';
+import { readNewestReport } from '../../practice/saved/grade-reports.ts';
+import { findLatestViolation } from '../../practice/saved/latest-violation.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import type { Rule } from '../../kit/monitor.ts';
 import { LABS, type Lab } from '../../labs/index.ts';

@@ -1,10 +1,10 @@
-import { exploreScenario, type Exploration } from '../../engine/explore/explore-scenario.ts';
-import { programFlags } from '../../engine/programs/program-flags.ts';
-import { BundleError } from '../../engine/loader/bundle-submission.ts';
-import { studentEntry } from '../../engine/paths.ts';
+import { exploreScenario, type Exploration } from '../../practice/debug/explore-scenario.ts';
+import { programFlags } from '../../engine/parent/submission/program-flags.ts';
+import { BundleError } from '../../engine/parent/bundle/bundle-submission.ts';
+import { studentEntry } from '../../course/paths.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
-import { readStepRecord, type StepRecord } from '../../engine/saved/step-record.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { readStepRecord, type StepRecord } from '../../practice/saved/step-record.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import type { Lab } from '../../labs/index.ts';
 import { readSingleName } from '../args/args.ts';

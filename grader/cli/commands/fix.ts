@@ -1,6 +1,6 @@
 import path from 'node:path';
-import { readCourseSources } from '../../engine/install/course-sources.ts';
-import { displayPath, solutionFolder } from '../../engine/paths.ts';
+import { readCourseSources } from '../../course/course-sources.ts';
+import { displayPath, solutionFolder } from '../../course/paths.ts';
 import {
   gradePuzzle,
   listPuzzleNames,
@@ -9,18 +9,18 @@ import {
   readSolvedPuzzles,
   recordSolvedPuzzle,
   type NamedPuzzle,
-} from '../../engine/puzzles/puzzles.ts';
-import { findPartsToPass } from '../../engine/puzzles/shown-files.ts';
+} from '../../practice/puzzles/puzzles.ts';
+import { findPartsToPass } from '../../practice/puzzles/shown-files.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
-import { readStepRecord, type StepRecord } from '../../engine/saved/step-record.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { readStepRecord, type StepRecord } from '../../practice/saved/step-record.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import type { GradeTarget } from '../../kit/manifest.ts';
 import type { Lab, Part } from '../../labs/index.ts';
 import { firstFailureScreen } from '../../formats/text/failure-screen.ts';
 import { readTarget } from '../args/targets.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
 import { createPrinter } from '../terminal/printer.ts';
-import { isPassed } from '../../engine/grading/part-state.ts';
+import { isPassed } from '../../engine/parent/score/part-state.ts';
 import type { CommandLine } from './declarations/index.ts';
 
 /**

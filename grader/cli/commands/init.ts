@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { quoteForShell } from '../../engine/base/quote-for-shell.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
-import { ROOT } from '../../engine/paths.ts';
-import { findCurrentLab } from '../../engine/saved/grade-reports.ts';
-import { describeWriteError } from '../../engine/saved/write-errors.ts';
-import { loadSuite, type CustomSuite } from '../../engine/suites/load-suite.ts';
+import { quoteForShell } from '../../util/quote-for-shell.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import { ROOT } from '../../course/paths.ts';
+import { findCurrentLab } from '../../practice/saved/grade-reports.ts';
+import { describeWriteError } from '../../util/write-errors.ts';
+import { loadSuite, type CustomSuite } from '../../suites/load-suite.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { didYouMean } from '../args/did-you-mean.ts';
 import { resolveTypedPath } from '../args/typed-path.ts';
@@ -18,9 +18,9 @@ import {
 import { RECORD_FILE } from '../workspace/record.ts';
 import { formatSuiteCommand } from '../workspace/suite-command.ts';
 import type { CommandLine } from './declarations/index.ts';
-import { listWrittenNames } from '../../engine/install/list-folder.mjs';
+import { listWrittenNames } from '../../util/list-folder.mjs';
 import { finishWorkspace, isUnfinished, writeWorkspace } from '../workspace/write-workspace.ts';
-import { precheckSuite } from '../../engine/suites/precheck-suite.ts';
+import { precheckSuite } from '../../suites/precheck-suite.ts';
 
 /** @throws UsageError */
 function chooseLabs(typed: readonly string[]): Lab[] {

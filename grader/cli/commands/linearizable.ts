@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { StoreOperation, Verdict } from '#harness';
-import { escapeControlChars } from '../../engine/base/escape-control-chars.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { escapeControlChars } from '../../util/escape-control-chars.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { fuzzChecker } from '../../tools/linearizability/fuzz.ts';
 import { fuzzTransactionChecker } from '../../tools/serializability/fuzz.ts';
 import {

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { readTarget } from '../args/targets.ts';
-import { openLabPool } from '../../engine/grade.ts';
-import { loadMutants, type Mutant } from '../../engine/programs/implementations.ts';
-import { displayPath, GRADES_FOLDER, ROOT } from '../../engine/paths.ts';
-import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
+import { openLabPool } from '../../engine/parent/grade.ts';
+import { loadMutants, type Mutant } from '../../programs/implementations.ts';
+import { displayPath, GRADES_FOLDER, ROOT } from '../../course/paths.ts';
+import { writeFileAtomic } from '../../util/write-file-atomic.ts';
 import { isKill } from '../../tools/matrix/records.ts';
 import { runMechanical } from '../../tools/matrix/run-mechanical.ts';
 import {
@@ -18,14 +18,10 @@ import {
   listWaitingMutants,
   WaitingGrader,
 } from '../../tools/matrix/waiting-mutants.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { formatProblem } from '../../tools/check/problem.ts';
 import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
-import {
-  compareWithDeclaration,
-  runMutant,
-  type MutantResult,
-} from '../../engine/run/run-mutant.ts';
+import { compareWithDeclaration, runMutant, type MutantResult } from '../../programs/run-mutant.ts';
 import type { CommandLine, Flags } from './declarations/index.ts';
 
 /** Groups the mutants by the first scenario that kills them. */

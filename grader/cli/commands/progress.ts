@@ -2,11 +2,11 @@ import { readProgress, type LabProgress } from '../../site/progress.ts';
 import { progressLines } from '../../formats/text/progress-lines.ts';
 import { detectStyle } from '../../formats/text/terminal-style.ts';
 import { createPrinter } from '../terminal/printer.ts';
-import { isEditedPart } from '../../engine/programs/untouched-lab.ts';
-import { studentEntry } from '../../engine/paths.ts';
-import { readSavedReport } from '../../engine/saved/grade-reports.ts';
-import { readScenarioRecord } from '../../engine/saved/scenario-record.ts';
-import { findPartsWithOldTests } from '../../engine/saved/tests-record.ts';
+import { isEditedPart } from '../../engine/parent/submission/untouched-lab.ts';
+import { studentEntry } from '../../course/paths.ts';
+import { readSavedReport } from '../../practice/saved/grade-reports.ts';
+import { readScenarioRecord } from '../../practice/saved/scenario-record.ts';
+import { findPartsWithOldTests } from '../../practice/saved/tests-record.ts';
 
 /** Git ignores `.grades`, so a second computer gets the student's code without its results. */
 const lacksResults = ({ lab, points, status }: LabProgress): boolean =>

@@ -1,19 +1,19 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { writeAnswerCopy } from '../../engine/answers/answer-copy.ts';
-import { describeHiddenImports } from '../../engine/answers/answer-page.ts';
-import { readAnswers, type Answer, type ProgramFiles } from '../../engine/answers/answers.ts';
+import { writeAnswerCopy } from '../../programs/answers/answer-copy.ts';
+import { describeHiddenImports } from '../../programs/answers/answer-page.ts';
+import { readAnswers, type Answer, type ProgramFiles } from '../../programs/answers/answers.ts';
 import {
   buildAnswerFiles,
   findAnswer,
   formatAnswerCommand,
   nameAnswer,
-} from '../../engine/answers/find-answer.ts';
-import { buildFinishedProgram } from '../../engine/answers/last-answer.ts';
-import { quoteForShell } from '../../engine/base/quote-for-shell.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
-import { ANSWERS_FOLDER, displayPath, labFolder, ROOT, WORKSPACE } from '../../engine/paths.ts';
-import { describeWriteError } from '../../engine/saved/write-errors.ts';
+} from '../../programs/answers/find-answer.ts';
+import { buildFinishedProgram } from '../../programs/answers/last-answer.ts';
+import { quoteForShell } from '../../util/quote-for-shell.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import { ANSWERS_FOLDER, displayPath, labFolder, ROOT, WORKSPACE } from '../../course/paths.ts';
+import { describeWriteError } from '../../util/write-errors.ts';
 import { answerLines } from '../../formats/text/answer-lines.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
 import type { GradeTarget, Lab } from '../../kit/manifest.ts';

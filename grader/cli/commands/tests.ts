@@ -1,10 +1,10 @@
 import path from 'node:path';
-import { ROOT, WORKSPACE } from '../../engine/paths.ts';
+import { ROOT, WORKSPACE } from '../../course/paths.ts';
 import {
   listModifiedGivenFiles,
   listModifiedHarnessFiles,
-} from '../../engine/programs/provided-files.ts';
-import { RESTORE_COMMAND } from '../../engine/loader/replaced-files.ts';
+} from '../../engine/parent/submission/provided-files.ts';
+import { RESTORE_COMMAND } from '../../engine/parent/bundle/replaced-files.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { readTree } from '../../tools/check/tree.ts';
 import {

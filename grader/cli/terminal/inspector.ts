@@ -1,5 +1,5 @@
 import net from 'node:net';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import { UsageError } from '../../util/usage-error.ts';
 
 /** Node's default inspector port, which debuggers check automatically. */
 export const DEBUG_PORT = 9229;

@@ -1,6 +1,6 @@
-import { escapeLine } from '../../engine/base/escape-control-chars.ts';
-import type { GradeEvent } from '../../engine/grading/grade-events.ts';
-import type { GradedScenario } from '../../engine/grading/score.ts';
+import { escapeLine } from '../../util/escape-control-chars.ts';
+import type { GradeEvent } from '../../engine/parent/score/grade-events.ts';
+import type { GradedScenario } from '../../engine/parent/score/score.ts';
 
 /** Milliseconds between progress messages. After a longer silence, users suspect a hang. */
 const MAX_SILENCE = 20_000;

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { packageFolder, WORKSPACE } from '../../engine/paths.ts';
+import { packageFolder, WORKSPACE } from '../../course/paths.ts';
 
 export const VITEST = path.join(packageFolder('vitest'), 'vitest.mjs');
 

@@ -1,10 +1,10 @@
 import path from 'node:path';
-import type { Grade } from '../../engine/grade.ts';
-import { GRADES_FOLDER } from '../../engine/paths.ts';
-import type { ReplayOptions } from '../../engine/replay.ts';
-import { createReport, saveOtherReport } from '../../engine/saved/grade-reports.ts';
-import { saveExploredFailure } from '../../engine/saved/saved-failures.ts';
-import { visibilityOf } from '../../engine/suites/hide-scenarios.ts';
+import type { Grade } from '../../engine/parent/grade.ts';
+import { GRADES_FOLDER } from '../../course/paths.ts';
+import type { ReplayOptions } from '../../practice/debug/replay.ts';
+import { createReport, saveOtherReport } from '../../practice/saved/grade-reports.ts';
+import { saveExploredFailure } from '../../practice/saved/saved-failures.ts';
+import { visibilityOf } from '../../engine/parent/score/hide-scenarios.ts';
 import { listFailedSteps } from '../../formats/text/failures.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 

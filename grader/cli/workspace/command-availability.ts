@@ -4,11 +4,11 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { UsageError } from '../../engine/base/usage-error.ts';
-import { hasSolution } from '../../engine/install/course-sources.ts';
-import { HANDOUT } from '../../engine/install/handout.ts';
-import { isInstalledCourse, RECORD_FILE } from '../../engine/install/places.mjs';
-import { ROOT, WORKSPACE } from '../../engine/paths.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import { hasSolution } from '../../course/course-sources.ts';
+import { HANDOUT } from '../../course/install/handout.ts';
+import { isInstalledCourse, RECORD_FILE } from '../../course/install/places.mjs';
+import { ROOT, WORKSPACE } from '../../course/paths.ts';
 import { LABS } from '../../labs/index.ts';
 import { type CommandName, COMMANDS } from '../commands/declarations/index.ts';
 

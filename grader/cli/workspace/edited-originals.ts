@@ -1,9 +1,9 @@
 /** Says which edits to skeletons and given files a workspace or a site lacks. */
 import path from 'node:path';
-import { normalizeLineEnds } from '../../engine/base/normalize-line-ends.ts';
-import { readPlainFile } from '../../engine/loader/plain-file.ts';
-import { findOriginal } from '../../engine/loader/skeletons.ts';
-import { ROOT } from '../../engine/paths.ts';
+import { normalizeLineEnds } from '../../util/normalize-line-ends.ts';
+import { readPlainFile } from '../../util/plain-file.ts';
+import { findOriginal } from '../../course/skeletons.ts';
+import { ROOT } from '../../course/paths.ts';
 import type { Lab } from '../../labs/index.ts';
 import { listGivenFiles, listSkeletons } from './course-files.ts';
 

@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { normalizeLineEnds } from '../../engine/base/normalize-line-ends.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
-import { RECORD_FILE } from '../../engine/install/places.mjs';
-import { ROOT } from '../../engine/paths.ts';
+import { normalizeLineEnds } from '../../util/normalize-line-ends.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import { RECORD_FILE } from '../../course/install/places.mjs';
+import { ROOT } from '../../course/paths.ts';
 
 export { RECORD_FILE };
 

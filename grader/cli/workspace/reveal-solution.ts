@@ -1,13 +1,13 @@
 /** Adds a lab's solution to the workspace when the student passes the lab or asks for it. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { readCourseSources } from '../../engine/install/course-sources.ts';
-import { HANDOUT } from '../../engine/install/handout.ts';
-import { listWrittenNames } from '../../engine/install/list-folder.mjs';
-import { solutionFolder, WORKSPACE } from '../../engine/paths.ts';
-import { readStepRecord } from '../../engine/saved/step-record.ts';
-import { addNotice } from '../../engine/saved/stored-file.ts';
-import { describeWriteError } from '../../engine/saved/write-errors.ts';
+import { readCourseSources } from '../../course/course-sources.ts';
+import { HANDOUT } from '../../course/install/handout.ts';
+import { listWrittenNames } from '../../util/list-folder.mjs';
+import { solutionFolder, WORKSPACE } from '../../course/paths.ts';
+import { readStepRecord } from '../../practice/saved/step-record.ts';
+import { addNotice } from '../../practice/saved/stored-file.ts';
+import { describeWriteError } from '../../util/write-errors.ts';
 import type { Lab } from '../../labs/index.ts';
 
 export const revealedFolder = ({ folder }: Lab): string =>

@@ -1,5 +1,5 @@
-import { quoteForShell } from '../../engine/base/quote-for-shell.ts';
-import type { PackedSuite } from '../../engine/install/handout.ts';
+import { quoteForShell } from '../../util/quote-for-shell.ts';
+import type { PackedSuite } from '../../course/install/handout.ts';
 
 /** Returns the command with which students run one of a handout's suites. */
 export const formatSuiteCommand = ({ lab, name, outline }: PackedSuite): string =>

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
-import { packageFolder } from '../../engine/paths.ts';
+import { packageFolder } from '../../course/paths.ts';
 import type { Files } from './course-files.ts';
 
 export const POLYFILLS = 'core-js';

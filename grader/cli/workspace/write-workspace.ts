@@ -1,7 +1,7 @@
 /** Writes a workspace so that `init` can simply be rerun if it's killed partway through. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { renameWithRetry } from '../../engine/install/rename-with-retry.mjs';
+import { renameWithRetry } from '../../util/rename-with-retry.mjs';
 import type { Files } from './course-files.ts';
 
 /** Files are staged inside the target folder, because it may be a mount point or a repository. */

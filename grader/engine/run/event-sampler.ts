@@ -9,7 +9,7 @@ import {
   type Plain,
   type TraceEvent,
 } from '#harness';
-import { groupBy } from '../base/group-by.ts';
+import { groupBy } from '../../util/group-by.ts';
 import type { MessageCount, EventSample } from '../../kit/lab-kit.ts';
 import { formatInteger, formatMs } from '../../kit/values.ts';
 import { TraceTail } from './trace-tail.ts';

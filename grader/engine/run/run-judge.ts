@@ -13,7 +13,7 @@ import {
 import { AbsentNodes } from './absent-nodes.ts';
 import { FIRST_MONITOR, type SetChecker } from './checkers.ts';
 import { markCrashFree, ProofContext } from './proof-context.ts';
-import { describeThrown } from '../grading/verdict.ts';
+import { describeThrown } from './verdict.ts';
 
 export type JudgedRun = Omit<MonitorContext, 'report'> & {
   /** Stops the run after a violation. Later events don't count. */

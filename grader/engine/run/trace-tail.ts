@@ -1,8 +1,8 @@
 /** Keeps a run's last events for a report, and hashes events to find where two runs diverge. */
 import { hashText, pack, type FaultKind, type Proof, type Script, type TraceEvent } from '#harness';
-import type { ReplayDivergence, Divergence } from '../host/protocol.ts';
+import type { ReplayDivergence, Divergence } from '../protocol/messages.ts';
 import { encodeFault } from './encode-fault.ts';
-import { isPrint, PrintLog } from './print-log.ts';
+import { isPrint, PrintLog } from '../protocol/print-log.ts';
 import { shortenEvent } from './shorten-event.ts';
 
 function selectHashedFields(event: TraceEvent, fault: FaultKind | undefined): object {

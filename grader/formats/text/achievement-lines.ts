@@ -1,5 +1,5 @@
-import { hasPassed } from '../../engine/grading/lab-status.ts';
-import { hasFailed } from '../../engine/grading/part-state.ts';
+import { hasPassed } from '../../engine/parent/score/lab-status.ts';
+import { hasFailed } from '../../engine/parent/score/part-state.ts';
 import { joinNames } from '../../kit/values.ts';
 import { computeGradeStatus, type FinishedGrade } from './finished-grade.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';

@@ -3,7 +3,7 @@ import {
   listShownHunks,
   type AnswerPage,
   type DiffBlock,
-} from '../../engine/answers/answer-page.ts';
+} from '../../programs/answers/answer-page.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 /** Inline code is matched too, so that the asterisks and underscores in it are kept. */

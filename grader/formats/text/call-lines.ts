@@ -1,6 +1,6 @@
 /** Renders a compact list of calls, such as "isMajority(2, 5) → true · stepDown() { role = 0 }". */
 import stringWidth from 'string-width';
-import type { Binding, FunctionRun } from '../../engine/recording/function-runs.ts';
+import type { Binding, FunctionRun } from '../../engine/parent/evidence/function-runs.ts';
 import { fitText } from './function-lines.ts';
 import { truncateLine } from './grade-lines.ts';
 import type { TerminalStyle } from './terminal-style.ts';

@@ -1,5 +1,5 @@
-import type { CostRecord } from '../../engine/saved/cost-record.ts';
-import type { PartScore, GradedScenario } from '../../engine/grading/score.ts';
+import type { CostRecord } from '../../practice/saved/cost-record.ts';
+import type { PartScore, GradedScenario } from '../../engine/parent/score/score.ts';
 import {
   compareWithKnown,
   hasKnownProtocols,
@@ -9,7 +9,7 @@ import {
 } from '../../kit/costs.ts';
 import { tableLines } from './table-lines.ts';
 import type { TerminalStyle } from './terminal-style.ts';
-import { hasFailed, isUnimplementedPart } from '../../engine/grading/part-state.ts';
+import { hasFailed, isUnimplementedPart } from '../../engine/parent/score/part-state.ts';
 
 /** Formats the costs that the scenarios measured. */
 

@@ -1,7 +1,10 @@
-import { hasFailed } from '../../engine/grading/part-state.ts';
-import type { GradedScenario } from '../../engine/grading/score.ts';
-import { summarizeResult, type ResultSummary } from '../../engine/grading/summarize-result.ts';
-import type { ReplayResult } from '../../engine/host/protocol.ts';
+import { hasFailed } from '../../engine/parent/score/part-state.ts';
+import type { GradedScenario } from '../../engine/parent/score/score.ts';
+import {
+  summarizeResult,
+  type ResultSummary,
+} from '../../engine/parent/explain/summarize-result.ts';
+import type { ReplayResult } from '../../engine/protocol/messages.ts';
 import { NO_THROW } from '../../kit/monitor.ts';
 
 /** The failure that the last report showed, and a replay of its run with the current code. */

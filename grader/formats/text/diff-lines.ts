@@ -1,5 +1,5 @@
 import { structuredPatch } from 'diff';
-import { normalizeLineEnds } from '../../engine/base/normalize-line-ends.ts';
+import { normalizeLineEnds } from '../../util/normalize-line-ends.ts';
 
 const CONTEXT_LINES = 2;
 

@@ -1,6 +1,6 @@
 /** Summarizes a flood of messages. */
-import type { FailureDetails } from '../../engine/grading/score.ts';
-import type { LocatedSample } from '../../engine/grading/stopped-run.ts';
+import type { FailureDetails } from '../../engine/parent/score/score.ts';
+import type { LocatedSample } from '../../engine/parent/score/stopped-run.ts';
 import { formatInteger, formatMs } from '../../kit/values.ts';
 import { formatCount } from './format-count.ts';
 import { truncateLine } from './grade-lines.ts';

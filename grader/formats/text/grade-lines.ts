@@ -1,4 +1,4 @@
-import type { GradedScenario } from '../../engine/grading/score.ts';
+import type { GradedScenario } from '../../engine/parent/score/score.ts';
 import { quoteFaults } from '../../kit/claims.ts';
 import { formatReferenceRun } from './blame.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';

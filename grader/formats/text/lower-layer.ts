@@ -1,8 +1,8 @@
 import type { TraceEvent } from '#harness';
 import { occursAtAny } from '../../engine/run/last-changes.ts';
 import { linkEvents } from '../../engine/run/link-events.ts';
-import type { ShownRun } from '../../engine/run/shown-run.ts';
-import { isFaultEvent } from '../../engine/shrink/scripted-faults.ts';
+import type { ShownRun } from '../../engine/parent/score/shown-run.ts';
+import { isFaultEvent } from '../../engine/run/scripted-faults.ts';
 import type { LowerLayer } from '../../kit/state-changes.ts';
 
 const findMessageId = (event: TraceEvent): number | undefined =>

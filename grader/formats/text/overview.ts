@@ -1,5 +1,5 @@
-import type { Grade } from '../../engine/grading/grade-result.ts';
-import { sumScores, type PartScore } from '../../engine/grading/score.ts';
+import type { Grade } from '../../engine/parent/score/grade-result.ts';
+import { sumScores, type PartScore } from '../../engine/parent/score/score.ts';
 import type { Lab } from '../../labs/index.ts';
 import { computeGradeStatus, type FinishedGrade } from './finished-grade.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
@@ -12,7 +12,7 @@ import {
   isNotStarted,
   isUnfinished,
   lacksTotal,
-} from '../../engine/grading/part-state.ts';
+} from '../../engine/parent/score/part-state.ts';
 
 /** Formats the overview of all labs. */
 

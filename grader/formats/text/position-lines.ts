@@ -1,4 +1,8 @@
-import { hasPassed, type LabStatus, type StepStatus } from '../../engine/grading/lab-status.ts';
+import {
+  hasPassed,
+  type LabStatus,
+  type StepStatus,
+} from '../../engine/parent/score/lab-status.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 /** Shows progress as "A1 old  A2 ✓  A3 retry ← you are here", or lists the steps that regressed. */

@@ -2,9 +2,9 @@
 import type { TraceEvent } from '#harness';
 import { formatDetails } from '../../../labs/harness/timeline/describe.ts';
 import { makePrintable, wrapText as wrapColumns } from '../../../labs/harness/timeline/text.ts';
-import type { FailureDetails } from '../../engine/grading/score.ts';
-import { isPrint, LAST_PRINTS, type Print } from '../../engine/run/print-log.ts';
-import { shownRun } from '../../engine/run/shown-run.ts';
+import type { FailureDetails } from '../../engine/parent/score/score.ts';
+import { isPrint, LAST_PRINTS, type Print } from '../../engine/protocol/print-log.ts';
+import { shownRun } from '../../engine/parent/score/shown-run.ts';
 import { formatInteger, formatMs } from '../../kit/values.ts';
 import { commandLines, wrapText, type TerminalStyle } from './terminal-style.ts';
 

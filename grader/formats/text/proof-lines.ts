@@ -1,6 +1,6 @@
 /** Formats the events that prove a violation. */
 import type { Proof } from '#harness';
-import { findLineOfEvent, type EvidenceLine } from '../../engine/recording/evidence.ts';
+import { findLineOfEvent, type EvidenceLine } from '../../engine/parent/evidence/evidence.ts';
 import { formatCount } from './format-count.ts';
 import { clipLines } from './row-budget.ts';
 import { appendPlace, wrapText, type TerminalStyle } from './terminal-style.ts';

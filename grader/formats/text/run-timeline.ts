@@ -1,5 +1,5 @@
 import { renderList, renderTimeline, type TimelineOptions, type TraceEvent } from '#harness';
-import { isFaultEvent } from '../../engine/shrink/scripted-faults.ts';
+import { isFaultEvent } from '../../engine/run/scripted-faults.ts';
 
 type TracePart = {
   readonly tail: readonly TraceEvent[];

@@ -1,5 +1,9 @@
 /** Reminds a student who has moved on that an earlier step fails. */
-import { hasPassed, type LabStatus, type StepStatus } from '../../engine/grading/lab-status.ts';
+import {
+  hasPassed,
+  type LabStatus,
+  type StepStatus,
+} from '../../engine/parent/score/lab-status.ts';
 import { joinNames } from '../../kit/values.ts';
 import type { FinishedGrade } from './finished-grade.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';

@@ -1,6 +1,6 @@
 /** Formats syntax errors and type errors. */
 import stringWidth from 'string-width';
-import { MAX_SHOWN_ERRORS, type SourceError } from '../../engine/base/source-error.ts';
+import { MAX_SHOWN_ERRORS, type SourceError } from '../../util/source-error.ts';
 import { formatCount } from './format-count.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 

@@ -1,6 +1,6 @@
 /** Explains a stall: the calls that were refused, timed out, or were answered too late. */
-import { groupBy } from '../../engine/base/group-by.ts';
-import type { FailedCall } from '../../engine/recording/recording.ts';
+import { groupBy } from '../../util/group-by.ts';
+import type { FailedCall } from '../../engine/protocol/recording.ts';
 import { formatMs, joinNames } from '../../kit/values.ts';
 import { formatCount } from './format-count.ts';
 import { truncateLine } from './grade-lines.ts';

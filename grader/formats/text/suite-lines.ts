@@ -1,5 +1,5 @@
-import type { ScenarioCheck, SuiteCheck } from '../../engine/suites/check-suite.ts';
-import type { SuiteEntry } from '../../engine/suites/suite.ts';
+import type { ScenarioCheck, SuiteCheck } from '../../suites/check-suite.ts';
+import type { SuiteEntry } from '../../engine/parent/scenarios/suite.ts';
 import { formatCount } from './format-count.ts';
 import { tableLines } from './table-lines.ts';
 

@@ -1,6 +1,13 @@
 /** Mentions the failures that a report doesn't explain, because their code may be unwritten. */
-import { hasFailed, isPassed, listUnimplementedParts } from '../../engine/grading/part-state.ts';
-import { summarizeResult, type ResultSummary } from '../../engine/grading/summarize-result.ts';
+import {
+  hasFailed,
+  isPassed,
+  listUnimplementedParts,
+} from '../../engine/parent/score/part-state.ts';
+import {
+  summarizeResult,
+  type ResultSummary,
+} from '../../engine/parent/explain/summarize-result.ts';
 import { NO_THROW } from '../../kit/monitor.ts';
 import { joinNames } from '../../kit/values.ts';
 import type { FinishedGrade } from './finished-grade.ts';

@@ -1,6 +1,6 @@
 /** The folds that offer worked answers. They are empty until page/answer-folds.ts fills them. */
-import type { Answer } from '../../engine/answers/answers.ts';
-import { formatAnswerCommand, nameAnswer } from '../../engine/answers/find-answer.ts';
+import type { Answer } from '../../programs/answers/answers.ts';
+import { formatAnswerCommand, nameAnswer } from '../../programs/answers/find-answer.ts';
 import type { Lab } from '../../kit/manifest.ts';
 import type { SitePage } from '../course.ts';
 import { createRawHtml } from '../edit-tokens.ts';

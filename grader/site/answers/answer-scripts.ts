@@ -7,9 +7,9 @@ import {
   describeHiddenImports,
   listDiffBlocks,
   listShownHunks,
-} from '../../engine/answers/answer-page.ts';
-import { buildPrograms, type Answer, type ProgramFiles } from '../../engine/answers/answers.ts';
-import { buildAnswerFiles, nameAnswer } from '../../engine/answers/find-answer.ts';
+} from '../../programs/answers/answer-page.ts';
+import { buildPrograms, type Answer, type ProgramFiles } from '../../programs/answers/answers.ts';
+import { buildAnswerFiles, nameAnswer } from '../../programs/answers/find-answer.ts';
 import type { Lab } from '../../kit/manifest.ts';
 import type { SitePage } from '../course.ts';
 import { copyToken } from '../edit-tokens.ts';

@@ -1,5 +1,5 @@
 /** Renders the code in a worked answer: its diffs and its whole files. */
-import type { Hunk } from '../../engine/answers/answer-page.ts';
+import type { Hunk } from '../../programs/answers/answer-page.ts';
 import { html, Html } from '../html.ts';
 
 /** A file's highlighted lines before and after an answer, and all of the answer's hunks for it. */

@@ -1,5 +1,5 @@
 /** Types for the course data that the site build passes to the editor. */
-import type { KnownMistake } from '../../engine/grading/similar-mistakes.ts';
+import type { KnownMistake } from '../../practice/progress/similar-mistakes.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
 /** File contents, keyed by repository path, such as `labs/lab1-rpc/client.ts`. */

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
-import { ROOT } from '../../engine/paths.ts';
+import { ROOT } from '../../course/paths.ts';
 
 /** Source code for each entry point, keyed by name. Imports resolve from the repository root. */
 export type Entries = Readonly<Record<string, string>>;

@@ -3,13 +3,13 @@
  */
 import fs from 'node:fs';
 import type { Plugin } from 'esbuild';
-import { EXPORTS_VARIABLE } from '../../engine/loader/evaluate.ts';
-import { BundleError } from '../../engine/loader/bundle-submission.ts';
-import { quotePath } from '../../engine/loader/host-bundle.ts';
-import { solutionEntry, studentEntry } from '../../engine/paths.ts';
-import { findCoursePrograms } from '../../engine/run/plays.ts';
-import { readStepRecord } from '../../engine/saved/step-record.ts';
-import { openSubmission, type Submission } from '../../engine/programs/submission.ts';
+import { EXPORTS_VARIABLE } from '../../engine/language/evaluate.ts';
+import { BundleError } from '../../engine/parent/bundle/bundle-submission.ts';
+import { quotePath } from '../../engine/parent/bundle/host-bundle.ts';
+import { solutionEntry, studentEntry } from '../../course/paths.ts';
+import { findCoursePrograms } from '../../programs/plays.ts';
+import { readStepRecord } from '../../practice/saved/step-record.ts';
+import { openSubmission, type Submission } from '../../engine/parent/submission/submission.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { bundleEntries, type Entries } from './bundle-entries.ts';
 

@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { transform, type Plugin } from 'esbuild';
-import { quotePath } from '../../engine/loader/host-bundle.ts';
-import { ROOT } from '../../engine/paths.ts';
-import { loadLabKit } from '../../engine/run/load-kit.ts';
-import { readCourseVersion } from '../../engine/saved/course-release.ts';
+import { quotePath } from '../../engine/parent/bundle/host-bundle.ts';
+import { ROOT } from '../../course/paths.ts';
+import { loadLabKit } from '../../engine/parent/scenarios/load-kit.ts';
+import { readCourseVersion } from '../../course/course-release.ts';
 import { safetyRules, type Rule } from '../../kit/monitor.ts';
 import { bundleEntries } from '../figures/bundle-entries.ts';
 import type { Level } from './level.ts';

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { isInStudentCopy } from '../../engine/install/handout.ts';
-import { ROOT, solutionEntry } from '../../engine/paths.ts';
+import { isInStudentCopy } from '../../course/install/handout.ts';
+import { ROOT, solutionEntry } from '../../course/paths.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { LAB_OF, type Level } from './level.ts';
 import { LEVELS } from './levels.ts';

@@ -7,11 +7,11 @@ import {
   findStepToShow,
   type GradingHistory,
   type LabStatus,
-} from '../../engine/grading/lab-status.ts';
+} from '../../engine/parent/score/lab-status.ts';
 import { STEP_STYLES } from '../editor/text/step-styles.ts';
 import { toPassHashes, readHistory, toGradingHistory } from '../editor/work/history.ts';
 import { KEY_PREFIX } from '../editor/work/safe-storage.ts';
-import { listUnprovenParts } from '../../engine/grading/pass-history.ts';
+import { listUnprovenParts } from '../../practice/progress/pass-history.ts';
 
 type Card = { readonly card: HTMLElement; readonly status: LabStatus; readonly isTaken: boolean };
 

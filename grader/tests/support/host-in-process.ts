@@ -1,8 +1,8 @@
 import { studentHarness } from '#harness';
-import type { TaskRunner } from '../../engine/host/host-pool.ts';
-import { performTask } from '../../engine/host/host-tasks.ts';
-import { compileUnisolated } from '../../engine/loader/evaluate.ts';
-import { codeProbes } from '../../engine/recording/code-probes.ts';
+import type { TaskRunner } from '../../engine/parent/pool/host-pool.ts';
+import { performTask } from '../../engine/host/perform-task.ts';
+import { compileUnisolated } from '../../engine/language/evaluate.ts';
+import { codeProbes } from '../../engine/host/probes/code-probes.ts';
 import type { LabKit, NodeProgram } from '../../kit/lab-kit.ts';
 
 const ignore = (): void => {};

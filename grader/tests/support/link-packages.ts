@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { ROOT } from '../../engine/paths.ts';
+import { ROOT } from '../../course/paths.ts';
 
-const FORMATTER = 'grader/engine/install/formatter/node_modules';
+const FORMATTER = 'grader/course/install/formatter/node_modules';
 
 /**
  * Symlinks the installed packages into a copy of the course. Each package is linked separately so

@@ -1,6 +1,6 @@
 /** Builds a failed grade whose sections have any given size, for testing a report's layout. */
-import { scoreParts } from '../../engine/grading/score.ts';
-import { readSuite } from '../../engine/suites/suite.ts';
+import { scoreParts } from '../../engine/parent/score/score.ts';
+import { readSuite } from '../../engine/parent/scenarios/suite.ts';
 import type { FinishedGrade } from '../../formats/text/finished-grade.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 

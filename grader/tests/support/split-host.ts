@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Task } from '../../engine/host/protocol.ts';
+import type { Task } from '../../engine/protocol/messages.ts';
 
 const hashText = (text: string): string => createHash('sha256').update(text).digest('hex');
 

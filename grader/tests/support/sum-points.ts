@@ -1,4 +1,4 @@
-import { readSuite } from '../../engine/suites/suite.ts';
+import { readSuite } from '../../engine/parent/scenarios/suite.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 
 /** Looks up what some scenarios are worth together, since adding a scenario moves points. */

@@ -2,7 +2,7 @@
  * `npx tsx grader/tools/answers/edit.ts lab3`.
  * See "Edit a worked answer" in grader/labs/README.md.
  */
-import { displayPath } from '../../engine/paths.ts';
+import { displayPath } from '../../course/paths.ts';
 import { LABS } from '../../labs/index.ts';
 import { editFolder, syncAnswers } from './sync-answers.ts';
 

@@ -1,7 +1,7 @@
 /** Regenerates the diffs of an answer's page, and keeps its prose and its division into pieces. */
-import { IMPORTS, listDiffBlocks } from '../../engine/answers/answer-page.ts';
-import type { AnswerPage, DiffBlock, Hunk } from '../../engine/answers/answer-page.ts';
-import type { ProgramFiles } from '../../engine/answers/answers.ts';
+import { IMPORTS, listDiffBlocks } from '../../programs/answers/answer-page.ts';
+import type { AnswerPage, DiffBlock, Hunk } from '../../programs/answers/answer-page.ts';
+import type { ProgramFiles } from '../../programs/answers/answers.ts';
 import { diffLines } from './git-text.ts';
 
 const CONTEXT_LINES = 2;

@@ -1,8 +1,8 @@
 /** Measures a first grading run in the browser: its download size, and its CPU time versus Node. */
 import fs from 'node:fs';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
-import { UsageError } from '../../engine/base/usage-error.ts';
-import type { GradeReport } from '../../engine/saved/grade-reports.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import type { GradeReport } from '../../practice/saved/grade-reports.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { buildSite, type SiteFiles } from '../../site/build-site.ts';
 import { createEditorFiles, installEditorPackages } from '../../site/editor/build/editor-files.ts';

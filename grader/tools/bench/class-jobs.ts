@@ -7,10 +7,10 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { readCourseSources } from '../../engine/install/course-sources.ts';
-import { ROOT, solutionFolder } from '../../engine/paths.ts';
-import { listAlternates } from '../../engine/programs/implementations.ts';
-import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
+import { readCourseSources } from '../../course/course-sources.ts';
+import { ROOT, solutionFolder } from '../../course/paths.ts';
+import { listAlternates } from '../../programs/implementations.ts';
+import { writeFileAtomic } from '../../util/write-file-atomic.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 import { parseTimes } from './grades/course-copy.ts';
 

@@ -9,8 +9,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { zipSync } from 'fflate';
-import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
-import { ROOT, solutionFolder } from '../../engine/paths.ts';
+import { listLabFiles } from '../../engine/parent/submission/dependency-labs.ts';
+import { ROOT, solutionFolder } from '../../course/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 
 /** The cost of one `class` run, excluding the cost of starting Node and loading the course. */

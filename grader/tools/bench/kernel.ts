@@ -1,7 +1,7 @@
 import { World, type TraceEvent } from '#harness';
 import { EventHeap } from '../../../labs/harness/world/event-heap.ts';
 import { RandomStream } from '../../../labs/harness/data/random.ts';
-import { isolatedProgram, lockRealm } from '../../engine/loader/isolate.ts';
+import { isolatedProgram, lockRealm } from '../../engine/host/sandbox/isolate.ts';
 import { median } from '../../kit/values.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];

@@ -1,6 +1,6 @@
-import { createSeed } from '../../engine/base/seeds.ts';
-import { openLabPool, solutionEntry } from '../../engine/grade.ts';
-import { openSubmission } from '../../engine/programs/submission.ts';
+import { createSeed } from '../../engine/protocol/seeds.ts';
+import { openLabPool, solutionEntry } from '../../engine/parent/grade.ts';
+import { openSubmission } from '../../engine/parent/submission/submission.ts';
 import type { Lab } from '../../labs/index.ts';
 
 /** A host's memory usage in bytes after every 1,000 seeds of scenario `id`. */

@@ -8,9 +8,9 @@ import { Cluster } from '../../cluster/cluster.ts';
 import { describeExit } from '../../cluster/describe-exit.ts';
 import { loadClusterLab } from '../../cluster/load-cluster-lab.ts';
 import type { NodeExit } from '../../cluster/node-handle.ts';
-import { solutionEntry } from '../../engine/paths.ts';
+import { solutionEntry } from '../../course/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
-import { openSubmission } from '../../engine/programs/submission.ts';
+import { openSubmission } from '../../engine/parent/submission/submission.ts';
 import { median } from '../../kit/values.ts';
 import { editSource } from '../edit-source.ts';
 

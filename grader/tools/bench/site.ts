@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import MarkdownIt from 'markdown-it';
-import { ROOT } from '../../engine/paths.ts';
+import { ROOT } from '../../course/paths.ts';
 import { buildSite } from '../../site/build-site.ts';
 import { createFigureFiles } from '../../site/figure-files.ts';
 import { parseRunName } from '../../site/figures/run/recorded-run.ts';

@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { toPosixPath } from '../../engine/base/to-posix-path.ts';
-import { bundleSubmission } from '../../engine/loader/bundle-submission.ts';
-import { bundlePrograms } from '../../engine/loader/host-bundle.ts';
-import { ROOT } from '../../engine/paths.ts';
+import { toPosixPath } from '../../util/to-posix-path.ts';
+import { bundleSubmission } from '../../engine/parent/bundle/bundle-submission.ts';
+import { bundlePrograms } from '../../engine/parent/bundle/host-bundle.ts';
+import { ROOT } from '../../course/paths.ts';
 import type { KernelBench } from './kernel.ts';
 
 /** Runs the kernel benchmark in a child process, bundled the same way as a host. */

@@ -8,7 +8,7 @@ import { defineScenario, startTraffic, type RaftStory } from '#kit/lab3';
 import { defineScenario as defineStoreScenario, runClerks } from '#kit/lab4';
 import { changeMapsUntil, defineScenario as defineShardScenario } from '#kit/lab5';
 import { launchChromium, type Browser } from '../browser/chromium.ts';
-import { solutionEntry } from '../../engine/paths.ts';
+import { solutionEntry } from '../../course/paths.ts';
 import type { Scenario } from '../../kit/scenario.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { createRunPage } from '../../viewer/file/run-page-file.ts';

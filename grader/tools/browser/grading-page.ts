@@ -14,7 +14,7 @@ import { text as readText } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { deferred, type Deferred } from '#harness';
-import { ROOT } from '../../engine/paths.ts';
+import { ROOT } from '../../course/paths.ts';
 import type { PageEvent, PageRequest, PageResult } from '../../site/editor/grading/page-grade.ts';
 
 export type WatchedGrade = PageResult & {

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { solutionFolder } from '../../engine/paths.ts';
-import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
+import { solutionFolder } from '../../course/paths.ts';
+import { listLabFiles } from '../../engine/parent/submission/dependency-labs.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
 /** Reads a lab's solution as if a student had written it, keyed by paths under `labs/`. */

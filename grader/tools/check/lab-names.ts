@@ -2,7 +2,8 @@ import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';
 
 /** Code shared by all labs. The `mapreduce` command is exempt because it is specific to Lab 2. */
-const SHARED_FOLDERS = /^grader\/(engine|kit|formats|cli(?!\/commands\/mapreduce\/))\//;
+const SHARED_FOLDERS =
+  /^grader\/(engine|course|like-node|practice|programs|suites|util|kit|formats|cli(?!\/commands\/mapreduce\/))\//;
 /** Command declarations are exempt because their help text includes examples. */
 const DECLARATIONS = 'grader/cli/commands/declarations/';
 

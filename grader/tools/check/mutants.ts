@@ -1,4 +1,4 @@
-import { normalizeLineEnds } from '../../engine/base/normalize-line-ends.ts';
+import { normalizeLineEnds } from '../../util/normalize-line-ends.ts';
 import { LABS } from '../../labs/index.ts';
 import {
   findRecordProblems,

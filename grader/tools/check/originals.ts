@@ -1,13 +1,13 @@
 /** The copies and checksums that let the grader tell the course's files from a student's work. */
 import path from 'node:path';
-import { LOCK_COPY } from '../../engine/install/find-package-problem.mjs';
-import { toArchivePath, toOriginalPath, parseOriginalName } from '../../engine/loader/skeletons.ts';
-import { formatPlayChecksums, PLAY_CHECKSUMS_FILE } from '../../engine/programs/edited-plays.ts';
+import { LOCK_COPY } from '../../course/install/find-package-problem.mjs';
+import { toArchivePath, toOriginalPath, parseOriginalName } from '../../course/skeletons.ts';
+import { formatPlayChecksums, PLAY_CHECKSUMS_FILE } from '../../programs/edited-plays.ts';
 import {
   CHECKSUMS_FILE,
   currentChecksums,
   listStudentFiles,
-} from '../../engine/programs/provided-files.ts';
+} from '../../engine/parent/submission/provided-files.ts';
 import { LABS } from '../../labs/index.ts';
 import type { Problem } from './problem.ts';
 import type { FileTree } from './tree.ts';

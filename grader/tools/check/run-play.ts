@@ -4,7 +4,7 @@
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import path from 'node:path';
-import { ROOT } from '../../engine/paths.ts';
+import { ROOT } from '../../course/paths.ts';
 import type { RunPlay } from './snippets.ts';
 
 type ProcessResult = { readonly code: number; readonly stdout: string; readonly stderr: string };

@@ -1,8 +1,8 @@
 /** The checks that run a standard tool, with the same results as `npx TOOL`. */
 import { execFile } from 'node:child_process';
 import path from 'node:path';
-import { installPackages } from '../../engine/install/install-packages.mjs';
-import { packageFolder, ROOT } from '../../engine/paths.ts';
+import { installPackages } from '../../course/install/install-packages.mjs';
+import { packageFolder, ROOT } from '../../course/paths.ts';
 import type { Problem } from './problem.ts';
 
 /** Runs a package's command without a shell. On failure, returns its output as a `Problem`. */

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { listFolder } from '../../engine/install/list-folder.mjs';
+import { listFolder } from '../../util/list-folder.mjs';
 
 /** The repository's files. Paths use forward slashes on every platform. */
 export type FileTree = {

@@ -1,4 +1,4 @@
-import { applyEdits as applyInOrder } from '../../engine/base/apply-edits.ts';
+import { applyEdits as applyInOrder } from '../../util/apply-edits.ts';
 
 /** Replaces the range from `start` to `end` with `text`. An empty range is an insertion. */
 export type Edit = {

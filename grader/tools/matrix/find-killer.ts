@@ -1,10 +1,10 @@
 /** Tests a mutant on the runs that reach its mutation, until one of them kills it. */
-import type { RunTask } from '../../engine/host/protocol.ts';
-import type { ProcessPool } from '../../engine/host/process-pool.ts';
-import { judgeScenario, type GradedScenario } from '../../engine/grading/score.ts';
-import { findKillingRule, listInconclusive } from '../../engine/run/run-mutant.ts';
-import { chooseSeeds } from '../../engine/grading/run-scenarios.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import type { RunTask } from '../../engine/protocol/messages.ts';
+import type { ProcessPool } from '../../engine/parent/pool/process-pool.ts';
+import { judgeScenario, type GradedScenario } from '../../engine/parent/score/score.ts';
+import { findKillingRule, listInconclusive } from '../../programs/run-mutant.ts';
+import { chooseSeeds } from '../../engine/parent/score/run-scenarios.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Mutation } from './find-mutations.ts';
 import type { ProbedRun } from './find-reach.ts';

@@ -1,12 +1,12 @@
 /** Runs an instrumented copy of the solution to find which runs each mutation could affect. */
 import { studentHarness } from '#harness';
-import { runWithFaults } from '../../engine/explore/run-with-faults.ts';
-import type { Seed } from '../../engine/host/protocol.ts';
-import { compileUnisolated } from '../../engine/loader/evaluate.ts';
+import { runWithFaults } from '../../engine/host/tasks/run-with-faults.ts';
+import type { Seed } from '../../engine/protocol/messages.ts';
+import { compileUnisolated } from '../../engine/language/evaluate.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { runOnce } from '../../engine/run/run.ts';
-import type { SuiteEntry } from '../../engine/suites/suite.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
+import type { SuiteEntry } from '../../engine/parent/scenarios/suite.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import type { NodeProgram } from '../../kit/lab-kit.ts';
 import type { Lab } from '../../labs/index.ts';
 import { applyEdits } from './apply-edits.ts';

@@ -4,9 +4,9 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
-import { listWrittenNames } from '../../engine/install/list-folder.mjs';
-import { EXPORTS_VARIABLE } from '../../engine/loader/evaluate.ts';
-import { ROOT, solutionEntry, solutionFolder } from '../../engine/paths.ts';
+import { listWrittenNames } from '../../util/list-folder.mjs';
+import { EXPORTS_VARIABLE } from '../../engine/language/evaluate.ts';
+import { ROOT, solutionEntry, solutionFolder } from '../../course/paths.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { findMutations, type Mutation } from './find-mutations.ts';
 

@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { displayPath, mutantFolder } from '../../engine/paths.ts';
-import { writeFileAtomic } from '../../engine/saved/write-file-atomic.ts';
-import { UsageError } from '../../engine/base/usage-error.ts';
-import { TERMINATION_RULE } from '../../engine/grading/verdict.ts';
-import { RESOURCE_LIMIT } from '../../engine/run/run-mutant.ts';
+import { displayPath, mutantFolder } from '../../course/paths.ts';
+import { writeFileAtomic } from '../../util/write-file-atomic.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import { TERMINATION_RULE } from '../../engine/run/verdict.ts';
+import { RESOURCE_LIMIT } from '../../programs/run-mutant.ts';
 import { NO_THROW } from '../../kit/monitor.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { scenarioIds, type Lab } from '../../labs/index.ts';

@@ -4,10 +4,10 @@
  * a custom runner.
  */
 import { createHash } from 'node:crypto';
-import { openLabPool } from '../../engine/grade.ts';
-import { bundleProgram, hostProcessSource } from '../../engine/loader/host-bundle.ts';
-import { countDefaultSeeds } from '../../engine/suites/choose-scenarios.ts';
-import { scenarioFiles } from '../../engine/suites/suite.ts';
+import { openLabPool } from '../../engine/parent/grade.ts';
+import { bundleProgram, hostProcessSource } from '../../engine/parent/bundle/host-bundle.ts';
+import { countDefaultSeeds } from '../../engine/parent/scenarios/choose-scenarios.ts';
+import { scenarioFiles } from '../../engine/parent/scenarios/suite.ts';
 import type { Lab } from '../../labs/index.ts';
 import { applyEdits } from './apply-edits.ts';
 import { findKiller, orderRuns, type EarlierKill } from './find-killer.ts';
@@ -29,7 +29,7 @@ import {
   type Results,
   type Survival,
 } from './records.ts';
-import { createSeed } from '../../engine/base/seeds.ts';
+import { createSeed } from '../../engine/protocol/seeds.ts';
 
 export type MechanicalOptions = {
   readonly salt?: string | undefined;

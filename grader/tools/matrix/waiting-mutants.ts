@@ -1,15 +1,15 @@
 /** Grades mutants with added delays, to check that a bug can't evade a scenario by being slow. */
 import { fileURLToPath } from 'node:url';
 import { drawUniform, type Millis } from '#harness';
-import type { SuitePool } from '../../engine/grade.ts';
-import { finishGrade, gradeSubmission } from '../../engine/grading/grade-submission.ts';
-import type { TaskRunner } from '../../engine/host/host-pool.ts';
-import { bundleSubmission } from '../../engine/loader/bundle-submission.ts';
-import { EXPORTS_VARIABLE } from '../../engine/loader/evaluate.ts';
-import type { Mutant } from '../../engine/programs/implementations.ts';
-import { openSubmission, type Submission } from '../../engine/programs/submission.ts';
-import { findKillingRule } from '../../engine/run/run-mutant.ts';
-import { chooseScenarios } from '../../engine/suites/choose-scenarios.ts';
+import type { SuitePool } from '../../engine/parent/grade.ts';
+import { finishGrade, gradeSubmission } from '../../engine/parent/grade-submission.ts';
+import type { TaskRunner } from '../../engine/parent/pool/host-pool.ts';
+import { bundleSubmission } from '../../engine/parent/bundle/bundle-submission.ts';
+import { EXPORTS_VARIABLE } from '../../engine/language/evaluate.ts';
+import type { Mutant } from '../../programs/implementations.ts';
+import { openSubmission, type Submission } from '../../engine/parent/submission/submission.ts';
+import { findKillingRule } from '../../programs/run-mutant.ts';
+import { chooseScenarios } from '../../engine/parent/scenarios/choose-scenarios.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Wait } from './add-wait.ts';
 

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import type { Plugin } from 'vitest/config';
-import { toPosixPath } from '../../engine/base/to-posix-path.ts';
-import { OPEN_TEST, rewriteImports } from '../../engine/open-tests/rewrite-imports.ts';
+import { toPosixPath } from '../../util/to-posix-path.ts';
+import { OPEN_TEST, rewriteImports } from '../../engine/parent/submission/rewrite-imports.ts';
 
-const RUNNER = path.join(import.meta.dirname, '../../engine/open-tests/table-runner.ts');
+const RUNNER = path.join(import.meta.dirname, '../../engine/host/tasks/table-runner.ts');
 
 /**
  * A vitest plugin that lets an open test file load without the skeleton's helper functions.

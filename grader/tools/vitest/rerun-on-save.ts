@@ -1,8 +1,8 @@
 import path from 'node:path';
 import type { Plugin } from 'vitest/config';
 import type { Vitest } from 'vitest/node';
-import { toPosixPath } from '../../engine/base/to-posix-path.ts';
-import { isTestFile } from '../../engine/open-tests/test-file.ts';
+import { toPosixPath } from '../../util/to-posix-path.ts';
+import { isTestFile } from '../../util/test-file.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { TestedProgram } from '../../labs/tested-program.ts';
 

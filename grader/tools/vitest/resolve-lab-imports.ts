@@ -1,8 +1,8 @@
 import path from 'node:path';
 import type { Plugin } from 'vitest/config';
-import { toPosixPath } from '../../engine/base/to-posix-path.ts';
-import { locateImport } from '../../engine/loader/locate-import.ts';
-import { ROOT } from '../../engine/roots.ts';
+import { toPosixPath } from '../../util/to-posix-path.ts';
+import { locateImport } from '../../engine/parent/bundle/locate-import.ts';
+import { ROOT } from '../../course/roots.ts';
 import type { TestedProgram } from '../../labs/tested-program.ts';
 
 /** Matches a file in a lab's folder. Vite uses forward slashes even on Windows. */

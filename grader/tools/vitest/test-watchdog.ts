@@ -1,7 +1,7 @@
 import inspector from 'node:inspector';
 import path from 'node:path';
 import { isMainThread, Worker } from 'node:worker_threads';
-import { ROOT } from '../../engine/paths.ts';
+import { ROOT } from '../../course/paths.ts';
 
 const THREAD_FILE = path.join(ROOT, 'grader/tools/vitest/watchdog-thread.mjs');
 const HEARTBEAT_MS = 100;

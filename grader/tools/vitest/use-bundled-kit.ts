@@ -8,14 +8,14 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import type { ParsedStack } from 'vitest';
 import type { Plugin } from 'vitest/config';
-import { toPosixPath } from '../../engine/base/to-posix-path.ts';
-import { openCourseBundle } from '../../engine/loader/course-bundle.mjs';
-import { readPlainFile } from '../../engine/loader/plain-file.ts';
-import { ROOT } from '../../engine/roots.ts';
+import { toPosixPath } from '../../util/to-posix-path.ts';
+import { openCourseBundle } from '../../course/course-bundle.mjs';
+import { readPlainFile } from '../../util/plain-file.ts';
+import { ROOT } from '../../course/roots.ts';
 
 const RUNNER = 'grader/tools/vitest/open-test-runner.ts';
 /** `allowMissingHelpers` adds an import of this file to the open tests. */
-const IMPORT_HELPER = 'grader/engine/open-tests/table-runner.ts';
+const IMPORT_HELPER = 'grader/engine/host/tasks/table-runner.ts';
 const BUNDLE_FILE = /\/kit-[\da-f.]+\/.*\.mjs$/;
 
 /** Lists the files through which a test reaches the course, relative to its root. */

@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'vitest/config';
-import { findSuppliedFile } from '../../engine/loader/find-file.ts';
-import { findSkeleton } from '../../engine/loader/skeletons.ts';
-import { displayPath, labFolder, ROOT } from '../../engine/paths.ts';
+import { findSuppliedFile } from '../../util/find-file.ts';
+import { findSkeleton } from '../../course/skeletons.ts';
+import { displayPath, labFolder, ROOT } from '../../course/paths.ts';
 import type { TestedProgram } from '../../labs/tested-program.ts';
-import { listLabFiles } from '../../engine/programs/dependency-labs.ts';
+import { listLabFiles } from '../../engine/parent/submission/dependency-labs.ts';
 
 /** A module ID suffix that loads the skeleton in place of a file that the program lacks. */
 const SKELETON = '?skeleton';

@@ -2,7 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { ROOT } from '../../engine/paths.ts';
+import { ROOT } from '../../course/paths.ts';
 import { Wine, type CommandResult } from './wine.ts';
 
 const HOME = 'Zoë Müller';

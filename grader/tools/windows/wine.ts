@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { UsageError } from '../../engine/base/usage-error.ts';
-import { openUserCache } from '../../engine/install/places.mjs';
-import { ROOT } from '../../engine/paths.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import { openUserCache } from '../../course/install/places.mjs';
+import { ROOT } from '../../course/paths.ts';
 
 /** Wine 8 cannot start Node 24. */
 const NODE = 'nodejs=22';

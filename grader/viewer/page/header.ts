@@ -3,8 +3,8 @@ import {
   findLineOfEvent,
   findEvidenceLines,
   type EvidenceLine,
-} from '../../engine/recording/evidence.ts';
-import { toFileName } from '../../engine/recording/turn-listing.ts';
+} from '../../engine/parent/evidence/evidence.ts';
+import { toFileName } from '../../engine/parent/evidence/turn-listing.ts';
 import { formatTime } from '../diagram/draw-texts.ts';
 import type { RunDocument } from '../run-document.ts';
 import { findCallBars } from '../run/proof-calls.ts';

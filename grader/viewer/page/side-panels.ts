@@ -1,4 +1,4 @@
-import type { Recording } from '../../engine/recording/recording.ts';
+import type { Recording } from '../../engine/protocol/recording.ts';
 import { findRowCode } from '../run/row-code.ts';
 import type { RunModel } from '../run/run-model.ts';
 import { CodePanel } from './code-panel.ts';

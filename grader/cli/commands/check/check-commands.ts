@@ -1,6 +1,6 @@
 /** Checks that package.json, the startup scripts and the docs match the command declarations. */
 import path from 'node:path';
-import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
+import { writeFileAtomic } from '../../../util/write-file-atomic.ts';
 import type { Problem } from '../../../tools/check/problem.ts';
 import type { FileTree } from '../../../tools/check/tree.ts';
 import { COMMANDS } from '../declarations/index.ts';

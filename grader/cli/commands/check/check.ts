@@ -1,5 +1,5 @@
-import { UsageError } from '../../../engine/base/usage-error.ts';
-import { ROOT } from '../../../engine/paths.ts';
+import { UsageError } from '../../../util/usage-error.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { createChecks, runChecks } from '../../../tools/check/index.ts';
 import { checkOriginals } from '../../../tools/check/originals.ts';
 import type { Check, Problem } from '../../../tools/check/problem.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../../class/tables/gradebook-column.ts';
 import { hasColumnId } from '../../../class/tables/pair-columns.ts';
 import { isOverlapping, type GradeItem } from '../../../class/term/grade-items.ts';
-import { UsageError } from '../../../engine/base/usage-error.ts';
+import { UsageError } from '../../../util/usage-error.ts';
 import { locateItem, type ItemQuery, type KnownTable } from './find-grade-item.ts';
 
 /**

@@ -6,7 +6,7 @@ import { parseMoment } from '../../../class/download/parse-time.ts';
 import type { ClassGrades, StudentGrade } from '../../../class/term/compute-grades.ts';
 import type { LatePolicy } from '../../../class/term/ledger.ts';
 import type { GradingSession } from '../../../class/term/grading-session.ts';
-import { groupBy } from '../../../engine/base/group-by.ts';
+import { groupBy } from '../../../util/group-by.ts';
 import { isInDownload, listLabels, showDownload } from './summary.ts';
 
 /** A run without `--due` keeps the earlier deadline. */

@@ -5,7 +5,7 @@ import { quote } from '../../../class/submission/items.ts';
 import type { Cells } from '../../../class/tables/cells.ts';
 import type { GradeItem } from '../../../class/term/grade-items.ts';
 import type { LatePolicy, SavedSuite } from '../../../class/term/ledger.ts';
-import { quoteForShell } from '../../../engine/base/quote-for-shell.ts';
+import { quoteForShell } from '../../../util/quote-for-shell.ts';
 import { toTypedPath } from '../../args/typed-path.ts';
 import type { Flags } from '../declarations/index.ts';
 import { isInColumn, type ItemMatch, type KnownTable } from './find-grade-item.ts';

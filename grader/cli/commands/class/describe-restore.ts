@@ -8,7 +8,7 @@ import type { RemovedGrade } from '../../../class/term/ledger.ts';
 import type { MissingGrades } from '../../../class/term/removed-grades.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { showKey } from '../../../class/tables/cells.ts';
-import { groupBy } from '../../../engine/base/group-by.ts';
+import { groupBy } from '../../../util/group-by.ts';
 import { listLabels, showDownload } from './summary.ts';
 import type { GradingSession } from '../../../class/term/grading-session.ts';
 

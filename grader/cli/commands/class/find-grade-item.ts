@@ -8,7 +8,7 @@ import { findNamedColumns } from '../../../class/tables/gradebook-column.ts';
 import type { ColumnPairs } from '../../../class/tables/pair-columns.ts';
 import { isOverlapping, type GradeItem } from '../../../class/term/grade-items.ts';
 import type { SavedSuite } from '../../../class/term/ledger.ts';
-import { UsageError } from '../../../engine/base/usage-error.ts';
+import { UsageError } from '../../../util/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 
 /** What the command line asks for. */

@@ -1,6 +1,6 @@
 import { readSingleName } from '../../args/args.ts';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
-import { UsageError } from '../../../engine/base/usage-error.ts';
+import { UsageError } from '../../../util/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 import { comparePair, type Behaviors, type SimilarPair } from '../../../class/similar/behavior.ts';
 import { listClass } from '../../../class/people/class-list.ts';

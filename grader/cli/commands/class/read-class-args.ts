@@ -7,14 +7,14 @@ import {
   findScenario,
 } from '../../args/typed-scenario.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
-import { UsageError } from '../../../engine/base/usage-error.ts';
+import { UsageError } from '../../../util/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';
 import { isPenalty } from '../../../class/term/lateness.ts';
 import type { LatePolicy, Ledger } from '../../../class/term/ledger.ts';
-import { chooseScenarios } from '../../../engine/suites/choose-scenarios.ts';
-import type { CustomSuite } from '../../../engine/suites/load-suite.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { chooseScenarios } from '../../../engine/parent/scenarios/choose-scenarios.ts';
+import type { CustomSuite } from '../../../suites/load-suite.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { parseDeadline } from '../../../class/download/parse-time.ts';
 import type { GradeSettings } from '../../../class/grading/grade-job.ts';
 import { Journal } from '../../../class/grading/journal.ts';

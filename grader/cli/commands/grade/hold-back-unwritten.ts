@@ -1,8 +1,8 @@
-import type { GradeEvent } from '../../../engine/grading/grade-events.ts';
-import { hasFailed } from '../../../engine/grading/part-state.ts';
-import type { GradedScenario } from '../../../engine/grading/score.ts';
-import type { UntouchedSteps } from '../../../engine/grading/unstarted-step.ts';
-import { listPieces, type SuiteEntry } from '../../../engine/suites/choose-scenarios.ts';
+import type { GradeEvent } from '../../../engine/parent/score/grade-events.ts';
+import { hasFailed } from '../../../engine/parent/score/part-state.ts';
+import type { GradedScenario } from '../../../engine/parent/score/score.ts';
+import type { UntouchedSteps } from '../../../engine/parent/score/unstarted-step.ts';
+import { listPieces, type SuiteEntry } from '../../../engine/parent/scenarios/choose-scenarios.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 
 /**

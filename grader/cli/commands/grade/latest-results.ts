@@ -1,10 +1,10 @@
-import type { Grade } from '../../../engine/grade.ts';
-import type { StepProgress } from '../../../engine/grading/score.ts';
-import { listStepsToRecord, listRowsToRecord } from '../../../engine/grading/history-updates.ts';
-import { recordClaims } from '../../../engine/saved/claim-record.ts';
-import { readScenarioRecord, recordScenarios } from '../../../engine/saved/scenario-record.ts';
-import { recordTestsHash } from '../../../engine/saved/tests-record.ts';
-import type { SuiteEntry } from '../../../engine/suites/suite.ts';
+import type { Grade } from '../../../engine/parent/grade.ts';
+import type { StepProgress } from '../../../engine/parent/score/score.ts';
+import { listStepsToRecord, listRowsToRecord } from '../../../practice/progress/history-updates.ts';
+import { recordClaims } from '../../../practice/saved/claim-record.ts';
+import { readScenarioRecord, recordScenarios } from '../../../practice/saved/scenario-record.ts';
+import { recordTestsHash } from '../../../practice/saved/tests-record.ts';
+import type { SuiteEntry } from '../../../engine/parent/scenarios/suite.ts';
 
 /** Saves each scenario's latest result, and returns the step progress to record. */
 export function recordLatestResults(

@@ -3,7 +3,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { listFolder } from '../../../engine/install/list-folder.mjs';
+import { listFolder } from '../../../util/list-folder.mjs';
 
 /** We poll because some file systems don't send change notifications. */
 const POLL_INTERVAL_MS = 300;

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
-import { describeCourseChange } from '../../../engine/saved/course-release.ts';
-import { parseReport, type StoredReport } from '../../../engine/saved/parse-report.ts';
-import { readStoredText, StoredFileError } from '../../../engine/saved/stored-file.ts';
-import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
-import { UsageError } from '../../../engine/base/usage-error.ts';
+import { describeCourseChange } from '../../../course/course-release.ts';
+import { parseReport, type StoredReport } from '../../../practice/saved/parse-report.ts';
+import { readStoredText, StoredFileError } from '../../../practice/saved/stored-file.ts';
+import type { GradeReport } from '../../../practice/saved/grade-reports.ts';
+import { UsageError } from '../../../util/usage-error.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
 import { LABS } from '../../../labs/index.ts';
 

@@ -1,8 +1,8 @@
 /** Builds the first hint for a rule violation, which shows the student's code that led to it. */
-import { BundleError } from '../../../engine/loader/bundle-submission.ts';
-import { studentEntry } from '../../../engine/paths.ts';
-import { SavedFailureError } from '../../../engine/saved/failure-format.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { BundleError } from '../../../engine/parent/bundle/bundle-submission.ts';
+import { studentEntry } from '../../../course/paths.ts';
+import { SavedFailureError } from '../../../practice/saved/failure-format.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { describeNoCode } from '../../../formats/text/code-lines.ts';
 import { codeHintLines } from '../../../formats/text/code-hint-lines.ts';
 import { buildErrorLines } from '../../../formats/text/source-error-lines.ts';

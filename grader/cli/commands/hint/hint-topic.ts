@@ -1,8 +1,8 @@
 /** Chooses a hint's topic from the last grading run, without side effects. */
-import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
-import type { Verdict } from '../../../engine/grading/score.ts';
-import { listRemainingRows } from '../../../engine/grading/remaining-rows.ts';
-import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
+import type { GradeReport } from '../../../practice/saved/grade-reports.ts';
+import type { Verdict } from '../../../engine/parent/score/score.ts';
+import { listRemainingRows } from '../../../engine/parent/score/remaining-rows.ts';
+import { computeLabStatus } from '../../../engine/parent/score/lab-status.ts';
 import { formatClaimAdvice, type UnclaimedFaults } from '../../../kit/claims.ts';
 import type { Lab } from '../../../labs/index.ts';
 import { describeStepSoFar, offerExplanation } from '../../../formats/text/unexplained-lines.ts';

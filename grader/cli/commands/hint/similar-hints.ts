@@ -1,7 +1,7 @@
-import { findSimilarMistakes, SIMILAR_HINT } from '../../../engine/grading/similar-mistakes.ts';
-import { readKnownMistakes } from '../../../engine/puzzles/known-mistakes.ts';
-import { readSolvedPuzzles } from '../../../engine/puzzles/puzzles.ts';
-import { readStepRecord } from '../../../engine/saved/step-record.ts';
+import { findSimilarMistakes, SIMILAR_HINT } from '../../../practice/progress/similar-mistakes.ts';
+import { readKnownMistakes } from '../../../practice/puzzles/known-mistakes.ts';
+import { readSolvedPuzzles } from '../../../practice/puzzles/puzzles.ts';
+import { readStepRecord } from '../../../practice/saved/step-record.ts';
 import type { StepTopic } from './hint-topic.ts';
 import type { Hint } from './step-hints.ts';
 

@@ -1,5 +1,5 @@
 /** Reads and writes `.grades/journal.md`, the student's notes on the bugs they have fixed. */
-import { addToRecord, readRecord } from '../../../engine/saved/record-file.ts';
+import { addToRecord, readRecord } from '../../../practice/saved/record-file.ts';
 
 const JOURNAL = 'journal.md';
 

@@ -1,4 +1,4 @@
-import { solutionEntry } from '../../../engine/grade.ts';
+import { solutionEntry } from '../../../engine/parent/grade.ts';
 import { runScenario } from '../../../labs/run-scenario.ts';
 import {
   assertExperimentPassed,

@@ -1,6 +1,6 @@
-import { UsageError } from '../../../engine/base/usage-error.ts';
-import { isInStudentCopy } from '../../../engine/install/handout.ts';
-import { formatLabNames } from '../../../engine/programs/base-names.ts';
+import { UsageError } from '../../../util/usage-error.ts';
+import { isInStudentCopy } from '../../../course/install/handout.ts';
+import { formatLabNames } from '../../../engine/parent/submission/base-names.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';
 import { nameByHandPage, serveByHand } from '../../../site/editor/build/by-hand-site.ts';
 import { installEditorPackages } from '../../../site/editor/build/editor-files.ts';

@@ -2,12 +2,12 @@
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BuildFailure } from 'esbuild';
-import { addSource, type SourceError } from '../../../engine/base/source-error.ts';
-import { AS_SCRIPT, listSourceErrors } from '../../../engine/loader/bundle-submission.ts';
-import { isInside } from '../../../engine/loader/find-file.ts';
-import { readPlainFile } from '../../../engine/loader/plain-file.ts';
-import { runBundler } from '../../../engine/loader/run-bundler.ts';
-import { displayPath, labFolder } from '../../../engine/paths.ts';
+import { addSource, type SourceError } from '../../../util/source-error.ts';
+import { AS_SCRIPT, listSourceErrors } from '../../../engine/parent/bundle/bundle-submission.ts';
+import { isInside } from '../../../util/find-file.ts';
+import { readPlainFile } from '../../../util/plain-file.ts';
+import { runBundler } from '../../../engine/parent/bundle/run-bundler.ts';
+import { displayPath, labFolder } from '../../../course/paths.ts';
 import type { Lab } from '../../../labs/index.ts';
 
 /** Matches `at call (/labs/a.ts:12:5)` and `at /labs/a.ts:12:5`. A path may have parentheses. */

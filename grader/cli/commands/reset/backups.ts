@@ -1,14 +1,14 @@
 /** Reads a lab's files, in the workspace or in a backup, and says how to get own work back. */
 import fs from 'node:fs';
 import path from 'node:path';
-import type { ProgramFiles } from '../../../engine/answers/answers.ts';
-import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
-import { quoteForShell } from '../../../engine/base/quote-for-shell.ts';
-import { toPosixPath } from '../../../engine/base/to-posix-path.ts';
-import { readPlainFile } from '../../../engine/loader/plain-file.ts';
-import { displayPath } from '../../../engine/paths.ts';
-import { listLabFiles } from '../../../engine/programs/dependency-labs.ts';
-import { listProgramFiles } from '../../../engine/saved/pass-record.ts';
+import type { ProgramFiles } from '../../../programs/answers/answers.ts';
+import { normalizeLineEnds } from '../../../util/normalize-line-ends.ts';
+import { quoteForShell } from '../../../util/quote-for-shell.ts';
+import { toPosixPath } from '../../../util/to-posix-path.ts';
+import { readPlainFile } from '../../../util/plain-file.ts';
+import { displayPath } from '../../../course/paths.ts';
+import { listLabFiles } from '../../../engine/parent/submission/dependency-labs.ts';
+import { listProgramFiles } from '../../../practice/saved/pass-record.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { joinNames } from '../../../kit/values.ts';
 import type { CourseTexts } from './course-texts.ts';

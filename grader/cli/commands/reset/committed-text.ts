@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { ROOT } from '../../../engine/paths.ts';
-import { isProvided } from '../../../engine/programs/provided-files.ts';
+import { ROOT } from '../../../course/paths.ts';
+import { isProvided } from '../../../engine/parent/submission/provided-files.ts';
 
 /** How many commits to search. No harness file should have a longer history than this. */
 const MAX_COMMITS = 200;

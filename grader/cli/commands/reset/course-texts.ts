@@ -1,7 +1,7 @@
-import { buildPrograms, readAnswers, type Answer } from '../../../engine/answers/answers.ts';
-import { KnownTexts } from '../../../engine/answers/known-texts.ts';
-import { UsageError } from '../../../engine/base/usage-error.ts';
-import { isOriginalText } from '../../../engine/loader/skeletons.ts';
+import { buildPrograms, readAnswers, type Answer } from '../../../programs/answers/answers.ts';
+import { KnownTexts } from '../../../programs/answers/known-texts.ts';
+import { UsageError } from '../../../util/usage-error.ts';
+import { isOriginalText } from '../../../course/skeletons.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 
 function readPrograms(lab: Lab) {

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { UsageError } from '../../../engine/base/usage-error.ts';
-import { displayPath, GRADES_FOLDER, WORKSPACE } from '../../../engine/paths.ts';
-import { describeWriteError } from '../../../engine/saved/write-errors.ts';
-import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
+import { UsageError } from '../../../util/usage-error.ts';
+import { displayPath, GRADES_FOLDER, WORKSPACE } from '../../../course/paths.ts';
+import { describeWriteError } from '../../../util/write-errors.ts';
+import { writeFileAtomic } from '../../../util/write-file-atomic.ts';
 
 export const BACKUPS_FOLDER = path.join(GRADES_FOLDER, 'before-reset');
 

@@ -1,22 +1,22 @@
 /** Replaces some or all of a lab's program, after saying what that will cost. */
 import fs from 'node:fs';
 import path from 'node:path';
-import type { ProgramFiles } from '../../../engine/answers/answers.ts';
-import { displayPath } from '../../../engine/paths.ts';
-import { readStepRecord } from '../../../engine/saved/step-record.ts';
-import { describeWriteError } from '../../../engine/saved/write-errors.ts';
+import type { ProgramFiles } from '../../../programs/answers/answers.ts';
+import { displayPath } from '../../../course/paths.ts';
+import { readStepRecord } from '../../../practice/saved/step-record.ts';
+import { describeWriteError } from '../../../util/write-errors.ts';
 import { diffLines } from '../../../formats/text/diff-lines.ts';
 import { detectStyle, wrapText } from '../../../formats/text/terminal-style.ts';
 import { joinNames } from '../../../kit/values.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import { describeWayBack, formatRestoreArgs, type Backup } from './backups.ts';
 import type { CourseTexts } from './course-texts.ts';
-import { findUsedFiles } from '../../../engine/answers/imports.ts';
+import { findUsedFiles } from '../../../programs/answers/imports.ts';
 import { readProgramBytes, savePassingVersion } from './passing-versions.ts';
-import type { FilePlan } from '../../../engine/answers/plan-files.ts';
+import type { FilePlan } from '../../../programs/answers/plan-files.ts';
 import { BACKUPS_FOLDER, backUpFiles, replaceFiles } from './replace-files.ts';
 import { listStepsIn, recordProgress, saveProgress, type NewProgress } from './reset-progress.ts';
-import { hashLabCode } from '../../../engine/saved/pass-record.ts';
+import { hashLabCode } from '../../../practice/saved/pass-record.ts';
 
 export type Replacement = {
   readonly course: CourseTexts;

@@ -1,21 +1,21 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { findSkeleton, findOriginal } from '../../../engine/loader/skeletons.ts';
+import { findSkeleton, findOriginal } from '../../../course/skeletons.ts';
 import { readTarget } from '../../args/targets.ts';
-import { UsageError } from '../../../engine/base/usage-error.ts';
+import { UsageError } from '../../../util/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
-import { displayPath, WORKSPACE, labFolder, ROOT } from '../../../engine/paths.ts';
+import { displayPath, WORKSPACE, labFolder, ROOT } from '../../../course/paths.ts';
 import type { CommandLine } from '../declarations/index.ts';
 import { LABS } from '../../../labs/index.ts';
-import { escapeControlChars } from '../../../engine/base/escape-control-chars.ts';
+import { escapeControlChars } from '../../../util/escape-control-chars.ts';
 import {
   isProvided,
   listModifiedGivenFiles,
   listModifiedHarnessFiles,
-} from '../../../engine/programs/provided-files.ts';
-import { readAnswers, type ProgramFiles } from '../../../engine/answers/answers.ts';
-import { buildAnswerFiles, findAnswer, nameAnswer } from '../../../engine/answers/find-answer.ts';
-import { planAnswerFiles, planFiles } from '../../../engine/answers/plan-files.ts';
+} from '../../../engine/parent/submission/provided-files.ts';
+import { readAnswers, type ProgramFiles } from '../../../programs/answers/answers.ts';
+import { buildAnswerFiles, findAnswer, nameAnswer } from '../../../programs/answers/find-answer.ts';
+import { planAnswerFiles, planFiles } from '../../../programs/answers/plan-files.ts';
 import { NO_ANSWER } from '../show-answer.ts';
 import { formatRestoreArgs, listBackups, readBackups, readLabFiles } from './backups.ts';
 import { findCommittedText } from './committed-text.ts';

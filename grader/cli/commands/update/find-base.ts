@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
+import { normalizeLineEnds } from '../../../util/normalize-line-ends.ts';
 import type { FetchedCourse } from './fetch-course.ts';
 import { isPlainPath } from './finish-update.mjs';
 

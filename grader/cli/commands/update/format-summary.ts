@@ -3,7 +3,7 @@ import { diffLines } from '../../../formats/text/diff-lines.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import { isGenerated, type CourseUpdate } from './course-update.ts';
 import type { UpdateStep } from './plan-update.ts';
-import { RESTORE_COMMAND } from '../../../engine/loader/replaced-files.ts';
+import { RESTORE_COMMAND } from '../../../engine/parent/bundle/replaced-files.ts';
 import { RECORD_FILE } from '../../workspace/record.ts';
 import { EDITS_FILE } from './who-edited.ts';
 

@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
-import { CHECKSUMS_FILE } from '../../../engine/programs/provided-files.ts';
+import { normalizeLineEnds } from '../../../util/normalize-line-ends.ts';
+import { CHECKSUMS_FILE } from '../../../engine/parent/submission/provided-files.ts';
 import type { CourseChange } from './course-update.ts';
 import type { Repository } from './repository.ts';
 

@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { PREPARED_FOLDER } from './finish-update.mjs';
-import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
+import { writeFileAtomic } from '../../../util/write-file-atomic.ts';
 import { type BranchMove, START_FILE } from './course-update.ts';
 import type { UpdateStep } from './plan-update.ts';
-import { renameWithRetry } from '../../../engine/install/rename-with-retry.mjs';
+import { renameWithRetry } from '../../../util/rename-with-retry.mjs';
 
 function isRunning(pid: number): boolean {
   try {

@@ -4,11 +4,11 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { UsageError } from '../../../engine/base/usage-error.ts';
-import { isInside } from '../../../engine/loader/find-file.ts';
-import { ROOT, WORKSPACE } from '../../../engine/paths.ts';
-import { describeWriteError } from '../../../engine/saved/write-errors.ts';
-import { writeFileAtomic } from '../../../engine/saved/write-file-atomic.ts';
+import { UsageError } from '../../../util/usage-error.ts';
+import { isInside } from '../../../util/find-file.ts';
+import { ROOT, WORKSPACE } from '../../../course/paths.ts';
+import { describeWriteError } from '../../../util/write-errors.ts';
+import { writeFileAtomic } from '../../../util/write-file-atomic.ts';
 import { finishUpdate, PREPARED_FOLDER } from './finish-update.mjs';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';

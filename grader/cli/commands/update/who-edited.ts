@@ -6,7 +6,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { listWrittenNames } from '../../../engine/install/list-folder.mjs';
+import { listWrittenNames } from '../../../util/list-folder.mjs';
 import type { Files } from '../../workspace/course-files.ts';
 import { formatJson } from '../../workspace/workspace-settings.ts';
 import {

@@ -1,6 +1,6 @@
 /** Splits large input files into pieces, one per map task, to keep all workers busy. */
 import fs from 'node:fs';
-import { UsageError } from '../../../engine/base/usage-error.ts';
+import { UsageError } from '../../../util/usage-error.ts';
 
 export type InputFile = {
   /** The file's name, as the user typed it. */

@@ -1,5 +1,5 @@
 /** The messages between the board and its worker. */
-import type { BoardTask } from '../../../engine/host/board-task.ts';
+import type { BoardTask } from '../../../engine/protocol/board-task.ts';
 import type { PlayedBoard } from '../../game/own/play-board.ts';
 import type { Files } from '../editor-data.ts';
 

@@ -1,4 +1,4 @@
-import type { BoardMove } from '../../../engine/host/board-task.ts';
+import type { BoardMove } from '../../../engine/protocol/board-task.ts';
 
 export type SavedGame = {
   readonly moves: readonly BoardMove[];

@@ -1,5 +1,5 @@
 /** Shows one node's variables beside its disk, and marks what the last move changed. */
-import { escapeControlChars } from '../../../engine/base/escape-control-chars.ts';
+import { escapeControlChars } from '../../../util/escape-control-chars.ts';
 import { button, html } from '../../../viewer/page/dom.ts';
 import type { NodeState, Position, Variable } from '../../game/own/position.ts';
 

@@ -1,6 +1,10 @@
 /** Lists the student's code that ran in the last move: one entry for each event that it handled. */
-import type { Recording, Turn } from '../../../engine/recording/recording.ts';
-import { describeTurn, listEffects, toFileName } from '../../../engine/recording/turn-listing.ts';
+import type { Recording, Turn } from '../../../engine/protocol/recording.ts';
+import {
+  describeTurn,
+  listEffects,
+  toFileName,
+} from '../../../engine/parent/evidence/turn-listing.ts';
 import { CodePanel } from '../../../viewer/page/code-panel.ts';
 import { button, html } from '../../../viewer/page/dom.ts';
 import { listLineMarks } from '../../../viewer/run/line-marks.ts';

@@ -1,5 +1,5 @@
 /** The small site behind `npm run play lab3 -- --by-hand`: a board for the files in `labs/`. */
-import { readStepRecord } from '../../../engine/saved/step-record.ts';
+import { readStepRecord } from '../../../practice/saved/step-record.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { readSource } from '../../course.ts';
 import { html } from '../../html.ts';

@@ -1,7 +1,7 @@
 /** Builds the editor's assets: up front for a static site, or on demand for the local server. */
 import path from 'node:path';
-import { InstallError, installPackages } from '../../../engine/install/install-packages.mjs';
-import { ROOT } from '../../../engine/paths.ts';
+import { InstallError, installPackages } from '../../../course/install/install-packages.mjs';
+import { ROOT } from '../../../course/paths.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { EDITOR, listEditorAssets } from './editor-assets.ts';
 

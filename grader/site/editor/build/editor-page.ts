@@ -1,5 +1,5 @@
 /** Renders the static HTML for `labN-editor.html`. The scripts in `page/` make it interactive. */
-import { findDefaultSuite } from '../../../engine/install/handout.ts';
+import { findDefaultSuite } from '../../../course/install/handout.ts';
 import type { Lab, Step } from '../../../kit/manifest.ts';
 import { renderAnswerOffer } from '../../answers/answer-offer.ts';
 import type { SitePage } from '../../course.ts';

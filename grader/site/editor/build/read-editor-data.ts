@@ -2,18 +2,18 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { hashText } from '../../../../labs/harness/data/random.ts';
-import { normalizeLineEnds } from '../../../engine/base/normalize-line-ends.ts';
-import { toPosixPath } from '../../../engine/base/to-posix-path.ts';
-import { readPlainFile } from '../../../engine/loader/plain-file.ts';
+import { normalizeLineEnds } from '../../../util/normalize-line-ends.ts';
+import { toPosixPath } from '../../../util/to-posix-path.ts';
+import { readPlainFile } from '../../../util/plain-file.ts';
 import {
   findOriginal,
   isOriginalText,
   listReleasedTexts,
   toStableText,
-} from '../../../engine/loader/skeletons.ts';
-import { labFolder } from '../../../engine/paths.ts';
-import { listLabFiles } from '../../../engine/programs/dependency-labs.ts';
-import { readKnownMistakes } from '../../../engine/puzzles/known-mistakes.ts';
+} from '../../../course/skeletons.ts';
+import { labFolder } from '../../../course/paths.ts';
+import { listLabFiles } from '../../../engine/parent/submission/dependency-labs.ts';
+import { readKnownMistakes } from '../../../practice/puzzles/known-mistakes.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { readSource, type SitePage } from '../../course.ts';
 import { findPlayUrls } from '../../play-urls.ts';

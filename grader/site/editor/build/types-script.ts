@@ -1,11 +1,11 @@
 /** Generates the type checker worker's source, using the same compiler options as `labs/`. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { toPosixPath } from '../../../engine/base/to-posix-path.ts';
-import { listWrittenNames } from '../../../engine/install/list-folder.mjs';
-import { findOriginal } from '../../../engine/loader/skeletons.ts';
-import { packageFolder, ROOT } from '../../../engine/paths.ts';
-import { listLabFiles } from '../../../engine/programs/dependency-labs.ts';
+import { toPosixPath } from '../../../util/to-posix-path.ts';
+import { listWrittenNames } from '../../../util/list-folder.mjs';
+import { findOriginal } from '../../../course/skeletons.ts';
+import { packageFolder, ROOT } from '../../../course/paths.ts';
+import { listLabFiles } from '../../../engine/parent/submission/dependency-labs.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { readSource } from '../../course.ts';
 

@@ -2,7 +2,7 @@
 import { deferred } from '../../../../labs/harness/index.ts';
 import { isMessage, type ClientEnv } from '../../../../labs/lab1-rpc/types.ts';
 import type { HastyClient } from '../../../../labs/lab1-rpc/worked-example.ts';
-import { createAmbientGlobals } from '../../../engine/loader/ambient-globals.ts';
+import { createAmbientGlobals } from '../../../engine/language/ambient-globals.ts';
 import { stripTypes } from '../grading/bundler/strip-types.ts';
 
 type CreateClient = (env: ClientEnv) => HastyClient;

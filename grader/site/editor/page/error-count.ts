@@ -1,4 +1,4 @@
-import type { TypeDiagnostic } from '../../../engine/programs/type-diagnostics.ts';
+import type { TypeDiagnostic } from '../../../practice/debug/type-diagnostics.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import { button, find } from './elements.ts';
 

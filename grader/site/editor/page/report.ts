@@ -1,5 +1,5 @@
-import { MAX_SHOWN_ERRORS, type SourceError } from '../../../engine/base/source-error.ts';
-import { listInvolvedFunctions } from '../../../engine/recording/involved-functions.ts';
+import { MAX_SHOWN_ERRORS, type SourceError } from '../../../util/source-error.ts';
+import { listInvolvedFunctions } from '../../../engine/parent/explain/involved-functions.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import { HINT_TEXTS } from '../../../formats/text/hint-texts.ts';
 import { rememberFold, type PanelMemory } from '../../../viewer/page/panel-memory.ts';

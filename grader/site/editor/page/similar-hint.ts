@@ -1,4 +1,4 @@
-import { findSimilarMistakes, SIMILAR_HINT } from '../../../engine/grading/similar-mistakes.ts';
+import { findSimilarMistakes, SIMILAR_HINT } from '../../../practice/progress/similar-mistakes.ts';
 import type { EditorLab } from '../editor-data.ts';
 import type { PageResult } from '../grading/page-grade.ts';
 import { html } from './elements.ts';

@@ -9,8 +9,8 @@ import {
 import { linter, lintGutter, type Diagnostic } from '@codemirror/lint';
 import { StateEffect, type Extension } from '@codemirror/state';
 import { EditorView, hoverTooltip, keymap, type Tooltip } from '@codemirror/view';
-import type { SourceError } from '../../../engine/base/source-error.ts';
-import { toTypeErrors } from '../../../engine/programs/type-diagnostics.ts';
+import type { SourceError } from '../../../util/source-error.ts';
+import { toTypeErrors } from '../../../practice/debug/type-diagnostics.ts';
 import type { Files } from '../editor-data.ts';
 import type { QueryResults, TypeQuery, Suggestion } from '../types/type-queries.ts';
 import { html, loadScript, openDialog } from './elements.ts';

@@ -5,7 +5,7 @@ import {
   keepSharedErrors,
   LENIENT_OPTIONS,
   type TypeDiagnostic,
-} from '../../../engine/programs/type-diagnostics.ts';
+} from '../../../practice/debug/type-diagnostics.ts';
 import type { Files } from '../editor-data.ts';
 import { findSilentMistakes } from './find-silent-mistakes.ts';
 import { FORMAT, formatFile, toEdit } from './format-file.ts';

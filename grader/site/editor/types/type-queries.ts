@@ -1,5 +1,5 @@
 /** The requests and responses exchanged with the type checker worker. */
-import type { TypeDiagnostic } from '../../../engine/programs/type-diagnostics.ts';
+import type { TypeDiagnostic } from '../../../practice/debug/type-diagnostics.ts';
 import type { Files } from '../editor-data.ts';
 
 export type TypeProblem = { readonly from: number; readonly to: number; readonly message: string };

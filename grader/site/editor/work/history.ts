@@ -1,5 +1,5 @@
 /** Reads and writes the editor's grading history in browser storage. */
-import type { GradingHistory } from '../../../engine/grading/lab-status.ts';
+import type { GradingHistory } from '../../../engine/parent/score/lab-status.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
 import type { SafeStorage } from './safe-storage.ts';
 

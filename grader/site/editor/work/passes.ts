@@ -1,6 +1,6 @@
 /** Determines whether earlier passing results still apply to the current code. */
 import { hashText } from '../../../../labs/harness/data/random.ts';
-import { toMixedBasesKey } from '../../../engine/grading/mixed-bases.ts';
+import { toMixedBasesKey } from '../../../practice/progress/mixed-bases.ts';
 import type { EditorLab, Files } from '../editor-data.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
 import { folderOf, type Work } from './work.ts';

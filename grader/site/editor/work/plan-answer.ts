@@ -1,7 +1,7 @@
 /** Decides what "Continue from this answer" makes of a lab's files and progress. Does no I/O. */
 import { hashText } from '../../../../labs/harness/data/random.ts';
-import { KnownTexts } from '../../../engine/answers/known-texts.ts';
-import { planAnswerFiles } from '../../../engine/answers/plan-files.ts';
+import { KnownTexts } from '../../../programs/answers/known-texts.ts';
+import { planAnswerFiles } from '../../../programs/answers/plan-files.ts';
 import type { AnswerPrograms, EditorLab, Files, PackedProgram } from '../editor-data.ts';
 import type { GradeHistory } from '../grading/page-grade.ts';
 import { folderOf } from './work.ts';

@@ -1,6 +1,6 @@
 import { studentHarness } from '#harness';
-import { createAmbientGlobals } from '../../../engine/loader/ambient-globals.ts';
-import { createEvaluator } from '../../../engine/loader/evaluate.ts';
+import { createAmbientGlobals } from '../../../engine/language/ambient-globals.ts';
+import { createEvaluator } from '../../../engine/language/evaluate.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** One game of "Break it" on a student's own program. It runs in a sandboxed host. */
 import { describeMessage, type EventOf, type NodeId, type TraceEvent } from '#harness';
-import type { BoardMove } from '../../../engine/host/board-task.ts';
-import type { RawRecording } from '../../../engine/host/protocol.ts';
-import type { TaskContext } from '../../../engine/host/task-context.ts';
+import type { BoardMove } from '../../../engine/protocol/board-task.ts';
+import type { RawRecording } from '../../../engine/protocol/messages.ts';
+import type { TaskContext } from '../../../engine/host/tasks/task-context.ts';
 import type { LabView, Painter } from '../../../viewer/lab-view.ts';
 import { guardView } from '../../../viewer/run/guard-view.ts';
 import { nameLink } from '../../figures/run/run-changes.ts';

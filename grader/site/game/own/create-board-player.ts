@@ -1,5 +1,5 @@
-import type { BoardTask } from '../../../engine/host/board-task.ts';
-import type { TaskContext } from '../../../engine/host/task-context.ts';
+import type { BoardTask } from '../../../engine/protocol/board-task.ts';
+import type { TaskContext } from '../../../engine/host/tasks/task-context.ts';
 import { formatMove, MAX_MOVES } from './position.ts';
 import { BoardGame } from './board-game.ts';
 import type { CreateBoardLab } from './board-lab.ts';

@@ -1,4 +1,4 @@
-import type { BoardMove } from '../../../engine/host/board-task.ts';
+import type { BoardMove } from '../../../engine/protocol/board-task.ts';
 import { describeCommonMove } from '../run/narrate.ts';
 
 /** Tells what a move does. Returns an empty string if the events that follow say it all. */

@@ -1,4 +1,4 @@
-import { listStepMarks } from '../../../engine/programs/step-marks.ts';
+import { listStepMarks } from '../../../programs/answers/step-marks.ts';
 
 type Files = Readonly<Record<string, string>>;
 

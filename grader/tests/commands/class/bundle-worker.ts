@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
-import { runBundler } from '../../../engine/loader/run-bundler.ts';
-import { ROOT } from '../../../engine/paths.ts';
+import { runBundler } from '../../../engine/parent/bundle/run-bundler.ts';
+import { ROOT } from '../../../course/paths.ts';
 
 /** Bundles the test worker like the CLI, so that it can find the course's packages. */
 export async function bundleWorker(): Promise<string> {

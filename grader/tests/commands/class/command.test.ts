@@ -6,7 +6,7 @@ import { createJob, gradeJob } from '../../../class/grading/grade-job.ts';
 import { readSettings, readTargets } from '../../../cli/commands/class/read-class-args.ts';
 import { runKillTest } from '../../../class/kill-test/kill-test.ts';
 import { findClassFiles } from '../../../class/tables/class-files.ts';
-import { labFolder } from '../../../engine/paths.ts';
+import { labFolder } from '../../../course/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import type { Lab } from '../../../labs/index.ts';
 import { captureOutput } from '../../support/capture-output.ts';

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
 /** Some instructors delete the solutions, so these tests use a copy of the course without them. */

@@ -1,6 +1,6 @@
 /** Ordinary changes on the platform give the right grade, and need no review. */
 import { expect, test } from 'vitest';
-import { findSkeleton } from '../../../engine/loader/skeletons.ts';
+import { findSkeleton } from '../../../course/skeletons.ts';
 import { LAB2, startTerm } from '../../support/class/start-term.ts';
 import {
   CLIENT,

@@ -10,7 +10,7 @@ import { createJob, jobKey, type JobResult } from '../../../class/grading/grade-
 import { openQueue, openWorker } from '../../../class/queue/connect.ts';
 import { jobPriority, runOnQueue } from '../../../class/queue/run-on-queue.ts';
 import * as wire from '../../../class/queue/wire.ts';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
 import { makeClass, unchanged } from './make-class.ts';

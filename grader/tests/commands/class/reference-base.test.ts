@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { buildProgramAfter } from '../../../engine/answers/answers.ts';
+import { buildProgramAfter } from '../../../programs/answers/answers.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { makeFolder, runClass, within } from '../../support/class/try-class.ts';
 

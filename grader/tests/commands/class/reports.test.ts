@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunTasks } from '../../../class/grading/grade-class.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
-import { writeStandaloneSuite } from '../../../engine/suites/write-suite.ts';
+import { writeStandaloneSuite } from '../../../suites/write-suite.ts';
 import { readRunPage } from '../../../viewer/file/run-page-file.ts';
 import {
   makeFolder,

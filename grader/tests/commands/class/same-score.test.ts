@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { makeFolder, runClass, within, zip } from '../../support/class/try-class.ts';
 import { readSampleFile } from '../../support/sample-program.ts';
 

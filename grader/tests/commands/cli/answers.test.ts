@@ -7,8 +7,8 @@ import { affectsScores, listCourseFiles } from '../../../class/grading/course-ve
 import { listAnswerPrograms } from '../../../class/similar/list-answer-programs.ts';
 import { unpackEntry } from '../../../class/submission/unpack-entry.ts';
 import { parseTarget } from '../../../cli/args/targets.ts';
-import { buildProgramAfter } from '../../../engine/answers/answers.ts';
-import { findSkeleton } from '../../../engine/loader/skeletons.ts';
+import { buildProgramAfter } from '../../../programs/answers/answers.ts';
+import { findSkeleton } from '../../../course/skeletons.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 import { listFiles } from './workspace/list-files.ts';

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { COURSE_TESTS } from '../../../cli/commands/tests.ts';
-import { displayPath, ROOT } from '../../../engine/paths.ts';
+import { displayPath, ROOT } from '../../../course/paths.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
 import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { runInThisContext } from 'node:vm';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { assertPortFree, DEBUG_PORT } from '../../../cli/terminal/inspector.ts';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { linkPackages } from '../../support/link-packages.ts';
 import { Folder } from './update/folders.ts';
 import { copyCourse, type } from './update/real-course.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { createSharedFolder } from '../../support/temp-folder.ts';
 
 const START = path.join(ROOT, 'grader/start.mjs');

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 
 const course = new Course().shorten().skipTypeCheck().useOneHost();

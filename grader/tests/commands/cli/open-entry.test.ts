@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { handIn } from '../../programs/engine/cheats/hand-in.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { collectOutput, Course } from '../../support/cli/bad-input/course.ts';
 import { watchVitest } from '../../support/cli/watch-vitest.ts';
 import { writeFiles } from '../../support/temp-folder.ts';

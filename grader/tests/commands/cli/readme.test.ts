@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { Course } from '../../support/cli/bad-input/course.ts';
 import { QUOTED_ANSWER } from '../../support/quoted-answer.ts';
 import { OUTDATED, readRecorded } from '../../support/read-recorded.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { findLab } from '../../../labs/run-scenario.ts';
-import { writeStandaloneSuite } from '../../../engine/suites/write-suite.ts';
+import { writeStandaloneSuite } from '../../../suites/write-suite.ts';
 import { collectOutput, Course } from '../../support/cli/bad-input/course.ts';
 
 const CLIENT = 'labs/lab1-rpc/client.ts';
@@ -119,7 +119,7 @@ test("watch mode runs a suite's scenarios without revealing hidden ones", async 
 
 test.skipIf(isWindows)('Ctrl-C during the second look preserves the exit code', async () => {
   course.change(
-    'grader/engine/grading/second-look.ts',
+    'grader/practice/debug/second-look.ts',
     'MIN_SEARCH_MS = 2000',
     'MIN_SEARCH_MS = 600_000',
   );

@@ -6,7 +6,7 @@ import { choosePartition } from '../../../cluster/choose-partition.ts';
 import type { Cluster } from '../../../cluster/cluster.ts';
 import { describeExit } from '../../../cluster/describe-exit.ts';
 import { Session } from '../../../cluster/session.ts';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { startTestCluster, until } from './start-cluster.ts';
 
 const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFailed, test } from 'vitest';
 import { clusterTable } from '../../../cli/commands/cluster/cluster-table.ts';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { until } from './start-cluster.ts';
 
 /** This warning depends on the machine's load, and can appear anywhere in the output. */

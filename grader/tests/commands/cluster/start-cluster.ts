@@ -6,10 +6,10 @@ import { onTestFinished } from 'vitest';
 import type { NodeId } from '#harness';
 import { Cluster, type ClusterOptions } from '../../../cluster/cluster.ts';
 import type { NodeExit } from '../../../cluster/node-handle.ts';
-import { solutionEntry } from '../../../engine/paths.ts';
+import { solutionEntry } from '../../../course/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import type { Lab } from '../../../labs/index.ts';
-import { openSubmission, type Program } from '../../../engine/programs/submission.ts';
+import { openSubmission, type Program } from '../../../engine/parent/submission/submission.ts';
 
 export type TestCluster = {
   readonly cluster: Cluster;

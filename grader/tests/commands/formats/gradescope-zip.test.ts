@@ -4,7 +4,7 @@ import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { beforeAll, expect, test } from 'vitest';
 import { createAutograder, gradescopeCommand } from '../../../cli/commands/gradescope.ts';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { linkPackages } from '../../support/link-packages.ts';
 import { Gradescope } from '../../support/formats/schemas.ts';
 import { createSharedFolder, writeFiles } from '../../support/temp-folder.ts';

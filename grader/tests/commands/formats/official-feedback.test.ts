@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { runCommand } from '../../../cli/main.ts';
-import { finishGrade, grade } from '../../../engine/grade.ts';
-import { createReport } from '../../../engine/saved/grade-reports.ts';
-import { loadSuiteMutants } from '../../../engine/suites/check-suite.ts';
-import { hideScenarios } from '../../../engine/suites/hide-scenarios.ts';
-import { loadSuite, openSuitePool } from '../../../engine/suites/load-suite.ts';
+import { finishGrade, grade } from '../../../engine/parent/grade.ts';
+import { createReport } from '../../../practice/saved/grade-reports.ts';
+import { loadSuiteMutants } from '../../../suites/check-suite.ts';
+import { hideScenarios } from '../../../engine/parent/score/hide-scenarios.ts';
+import { loadSuite, openSuitePool } from '../../../suites/load-suite.ts';
 import { FORMATS } from '../../../formats/index.ts';
 import { failureSections } from '../../../formats/text/failures.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';

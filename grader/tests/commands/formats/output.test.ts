@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
-import { ROOT } from '../../../engine/paths.ts';
+import type { GradeReport } from '../../../practice/saved/grade-reports.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { createSharedFolder } from '../../support/temp-folder.ts';
 import { findLine } from '../../support/find-line.ts';
 

@@ -1,5 +1,5 @@
 import { loadKit, loadProgram } from '../../../labs/run-scenario.ts';
-import { findCoursePrograms, loadPlayFile } from '../../../engine/run/plays.ts';
+import { findCoursePrograms, loadPlayFile } from '../../../programs/plays.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import type { Lab } from '../../../labs/index.ts';
 import type { FigureLab } from '../../../site/figures/run/run-play.ts';

@@ -1,7 +1,7 @@
 /** Generates the front page's sample failure, by grading the server that Lab 1 gives students. */
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { finishGrade, grade } from '../../../engine/grade.ts';
+import { finishGrade, grade } from '../../../engine/parent/grade.ts';
 import { view } from '../../../labs/lab1-rpc/view.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
 import { readSource } from '../../../site/course.ts';

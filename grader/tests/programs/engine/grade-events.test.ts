@@ -1,16 +1,16 @@
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import type { GradeEvent } from '../../../engine/grading/grade-events.ts';
-import { finishGrade, grade, solutionEntry } from '../../../engine/grade.ts';
-import { orderTasks } from '../../../engine/grading/run-scenarios.ts';
-import { mutantFolder } from '../../../engine/paths.ts';
-import { createReport } from '../../../engine/saved/grade-reports.ts';
+import type { GradeEvent } from '../../../engine/parent/score/grade-events.ts';
+import { finishGrade, grade, solutionEntry } from '../../../engine/parent/grade.ts';
+import { orderTasks } from '../../../engine/parent/score/run-scenarios.ts';
+import { mutantFolder } from '../../../course/paths.ts';
+import { createReport } from '../../../practice/saved/grade-reports.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
-import type { GradedScenario } from '../../../engine/grading/score.ts';
-import { sortRows } from '../../../engine/grading/sort-rows.ts';
-import { streamEvents } from '../../../engine/base/stream-events.ts';
-import type { SuiteEntry } from '../../../engine/suites/suite.ts';
-import { ProcessPool } from '../../../engine/host/process-pool.ts';
+import type { GradedScenario } from '../../../engine/parent/score/score.ts';
+import { sortRows } from '../../../engine/parent/score/sort-rows.ts';
+import { streamEvents } from '../../../util/stream-events.ts';
+import type { SuiteEntry } from '../../../engine/parent/scenarios/suite.ts';
+import { ProcessPool } from '../../../engine/parent/pool/process-pool.ts';
 
 const row = (id: string): GradeEvent => ({ type: 'row', row: { id } as GradedScenario });
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Env, Script, TraceEvent } from '#harness';
-import { solutionEntry } from '../../../engine/paths.ts';
-import { isPrint } from '../../../engine/run/print-log.ts';
+import { solutionEntry } from '../../../course/paths.ts';
+import { isPrint } from '../../../engine/protocol/print-log.ts';
 import { runOnce, runScript } from '../../../engine/run/run.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import { TESTED_LABS } from '../../support/tested-labs.ts';
 import { loadKit, loadProgram } from '../../../labs/run-scenario.ts';

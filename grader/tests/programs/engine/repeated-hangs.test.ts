@@ -1,8 +1,8 @@
 /** Another base gets the full time limit, unless the same loop is known to hang there. */
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { finishGrade, grade, openLabPool } from '../../../engine/grade.ts';
-import { HANG_TIMEOUT_MS } from '../../../engine/host/limits.ts';
+import { finishGrade, grade, openLabPool } from '../../../engine/parent/grade.ts';
+import { HANG_TIMEOUT_MS } from '../../../engine/protocol/limits.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { writeProgram } from '../../../tools/answers/program-folders.ts';
 import { editSources } from '../../../tools/edit-source.ts';

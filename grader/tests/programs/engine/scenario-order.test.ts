@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finishGrade, grade, openLabPool, solutionEntry } from '../../../engine/grade.ts';
+import { finishGrade, grade, openLabPool, solutionEntry } from '../../../engine/parent/grade.ts';
 import { TESTED_LABS } from '../../support/tested-labs.ts';
 
 /** Every eighth scenario keeps the test quick. Set ORDER_STRIDE=1 to run them all. */

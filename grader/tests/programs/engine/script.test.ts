@@ -1,16 +1,16 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { Script } from '#harness';
-import { solutionEntry } from '../../../engine/grade.ts';
+import { solutionEntry } from '../../../engine/parent/grade.ts';
 import { activeRules, runOnce, runScript } from '../../../engine/run/run.ts';
-import { TERMINATION_RULE } from '../../../engine/grading/verdict.ts';
+import { TERMINATION_RULE } from '../../../engine/run/verdict.ts';
 import type { LabKit, NodeProgram, RunOutcome } from '../../../kit/lab-kit.ts';
 import type { Scenario } from '../../../kit/scenario.ts';
 import { loadKit, findLab, loadProgram } from '../../../labs/run-scenario.ts';
 import type { Lab } from '../../../labs/index.ts';
-import { ROOT } from '../../../engine/paths.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
-import { createSeed } from '../../../engine/base/seeds.ts';
+import { ROOT } from '../../../course/paths.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
+import { createSeed } from '../../../engine/protocol/seeds.ts';
 import { isTested } from '../../support/tested-labs.ts';
 
 const [lab1, lab3] = [findLab('lab1'), findLab('lab3')];

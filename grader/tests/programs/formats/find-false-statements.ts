@@ -3,8 +3,8 @@
  * on purpose, and shares no code with the functions that describe faults and choose excerpts.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { formatValues } from '../../../engine/recording/turn-listing.ts';
-import { listShownCases, shownRun } from '../../../engine/run/shown-run.ts';
+import { formatValues } from '../../../engine/parent/evidence/turn-listing.ts';
+import { listShownCases, shownRun } from '../../../engine/parent/score/shown-run.ts';
 import { faultLines } from '../../../formats/text/fault-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 

@@ -1,14 +1,14 @@
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { finishGrade, grade } from '../../../engine/grade.ts';
+import { finishGrade, grade } from '../../../engine/parent/grade.ts';
 import { loadKit, findLab } from '../../../labs/run-scenario.ts';
-import { mutantFolder, ROOT, solutionEntry } from '../../../engine/paths.ts';
-import { stepProgress, type GradedScenario } from '../../../engine/grading/score.ts';
-import { createReport } from '../../../engine/saved/grade-reports.ts';
+import { mutantFolder, ROOT, solutionEntry } from '../../../course/paths.ts';
+import { stepProgress, type GradedScenario } from '../../../engine/parent/score/score.ts';
+import { createReport } from '../../../practice/saved/grade-reports.ts';
 import { failureSections } from '../../../formats/text/failures.ts';
 import { gradeReportLines } from '../../../formats/text/grade-report.ts';
 import { rowLines } from '../../../formats/text/grade-lines.ts';
-import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
+import { computeLabStatus } from '../../../engine/parent/score/lab-status.ts';
 import { positionLines } from '../../../formats/text/position-lines.ts';
 import { partLines } from '../../../formats/text/score-lines.ts';
 import {
@@ -19,7 +19,7 @@ import {
   type TerminalStyle,
 } from '../../../formats/text/terminal-style.ts';
 import { openOneHost } from '../../support/open-one-host.ts';
-import { listUnimplementedParts } from '../../../engine/grading/part-state.ts';
+import { listUnimplementedParts } from '../../../engine/parent/score/part-state.ts';
 
 const lab = findLab('lab1');
 const style = (columns: number, env: Record<string, string> = {}): TerminalStyle =>

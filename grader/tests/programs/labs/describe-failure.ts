@@ -1,4 +1,4 @@
-import type { GradedScenario } from '../../../engine/grading/score.ts';
+import type { GradedScenario } from '../../../engine/parent/score/score.ts';
 
 /** Says why a scenario didn't pass, for an assertion's message. Returns nothing for a pass. */
 export const describeFailure = ({ id, verdict, failure }: GradedScenario) =>

@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
-import { solutionEntry } from '../../../engine/grade.ts';
+import { solutionEntry } from '../../../engine/parent/grade.ts';
 import { findLab, runScenario } from '../../../labs/run-scenario.ts';
-import { openSubmission } from '../../../engine/programs/submission.ts';
+import { openSubmission } from '../../../engine/parent/submission/submission.ts';
 import { openOneHost } from '../../support/open-one-host.ts';
-import { createSeed } from '../../../engine/base/seeds.ts';
+import { createSeed } from '../../../engine/protocol/seeds.ts';
 
 const lab = findLab('lab1');
 

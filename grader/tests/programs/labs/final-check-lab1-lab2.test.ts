@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { gradingFolder, solutionEntry } from '../../../engine/paths.ts';
+import { gradingFolder, solutionEntry } from '../../../course/paths.ts';
 import type { OwnTest } from '../../../kit/own-test.ts';
 import { startTraffic, type BankStory } from '../../../labs/lab1-rpc/story/index.ts';
 import type { MapReduceStory } from '../../../labs/lab2-mapreduce/story/index.ts';

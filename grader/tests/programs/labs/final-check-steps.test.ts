@@ -1,7 +1,7 @@
 /** A final check that a scenario asks for runs, even after a fault that a later step covers. */
 import { expect, test } from 'vitest';
-import { writeAnswerCopy } from '../../../engine/answers/answer-copy.ts';
-import { buildProgramAfter } from '../../../engine/answers/answers.ts';
+import { writeAnswerCopy } from '../../../programs/answers/answer-copy.ts';
+import { buildProgramAfter } from '../../../programs/answers/answers.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import { completeOwnTest } from '../../../kit/own-test.ts';
 import { findLab, loadKit, loadProgram } from '../../../labs/run-scenario.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { defineScenario, kit, runClerks, type KvStory } from '#kit/lab4';
-import { solutionEntry } from '../../../engine/paths.ts';
+import { solutionEntry } from '../../../course/paths.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import { findLab, loadProgram, runScenario } from '../../../labs/run-scenario.ts';
 

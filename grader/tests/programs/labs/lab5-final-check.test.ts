@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { replaceKeys, type ShardStory } from '#kit/lab5';
-import { writeAnswerCopy } from '../../../engine/answers/answer-copy.ts';
-import { buildProgramAfter } from '../../../engine/answers/answers.ts';
-import { solutionEntry } from '../../../engine/paths.ts';
+import { writeAnswerCopy } from '../../../programs/answers/answer-copy.ts';
+import { buildProgramAfter } from '../../../programs/answers/answers.ts';
+import { solutionEntry } from '../../../course/paths.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import { completeOwnTest } from '../../../kit/own-test.ts';
 import { findLab, loadKit, loadProgram } from '../../../labs/run-scenario.ts';

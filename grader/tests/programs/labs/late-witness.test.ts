@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { finishGrade, grade, solutionEntry } from '../../../engine/grade.ts';
-import { performTask } from '../../../engine/host/host-tasks.ts';
-import type { ScenarioResult } from '../../../engine/host/protocol.ts';
+import { finishGrade, grade, solutionEntry } from '../../../engine/parent/grade.ts';
+import { performTask } from '../../../engine/host/perform-task.ts';
+import type { ScenarioResult } from '../../../engine/protocol/messages.ts';
 import { findLab, loadKit, loadProgram } from '../../../labs/run-scenario.ts';
-import { judgeScenario } from '../../../engine/grading/score.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { judgeScenario } from '../../../engine/parent/score/score.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { openOneHost } from '../../support/open-one-host.ts';
-import { createSeed } from '../../../engine/base/seeds.ts';
+import { createSeed } from '../../../engine/protocol/seeds.ts';
 
 const lab = findLab('lab3');
 /** Only about one run in four reaches the rarest of this scenario's witnesses. */

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { generateStorm } from '#harness';
 import { kit, reachAgreement, startTraffic, type RaftStory } from '#kit/lab3';
-import { gradingFolder, solutionEntry } from '../../../engine/paths.ts';
+import { gradingFolder, solutionEntry } from '../../../course/paths.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import { completeOwnTest } from '../../../kit/own-test.ts';
 import type { ScenarioOf } from '../../../kit/scenario.ts';

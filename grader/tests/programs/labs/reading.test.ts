@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { bundleSubmission, BundleError } from '../../../engine/loader/bundle-submission.ts';
+import { bundleSubmission, BundleError } from '../../../engine/parent/bundle/bundle-submission.ts';
 import { readSampleFile } from '../../support/sample-program.ts';
 import { createSharedFolder } from '../../support/temp-folder.ts';
 

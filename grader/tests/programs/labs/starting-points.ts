@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { labFolder, ROOT } from '../../../engine/paths.ts';
+import { labFolder, ROOT } from '../../../course/paths.ts';
 import type { Lab } from '../../../labs/index.ts';
 
 /** Lists a lab's starting points: programs that are complete up to, but not including, a step. */

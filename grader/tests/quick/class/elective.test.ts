@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findSkeleton } from '../../../engine/loader/skeletons.ts';
+import { findSkeleton } from '../../../course/skeletons.ts';
 import { LABS } from '../../../labs/index.ts';
 import { CLIENT, tryClass, within, type Files } from '../../support/class/try-class.ts';
 

@@ -2,7 +2,7 @@ import { setImmediate as settle } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { deferred } from '#harness';
 import { JobScheduler, type HostShare } from '../../../class/grading/job-scheduler.ts';
-import { runConcurrently } from '../../../engine/base/run-concurrently.ts';
+import { runConcurrently } from '../../../util/run-concurrently.ts';
 
 afterEach(() => void vi.useRealTimers());
 

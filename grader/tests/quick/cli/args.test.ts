@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readArgs as readArgsOn } from '../../../cli/args/args.ts';
 import { parseTarget } from '../../../cli/args/targets.ts';
-import { UsageError } from '../../../engine/base/usage-error.ts';
+import { UsageError } from '../../../util/usage-error.ts';
 import { LABS } from '../../../labs/index.ts';
 
 /** Pins the platform, because the advice on Windows is quoted for PowerShell. */

@@ -4,7 +4,7 @@ import type { CommandDeclaration } from '../../../cli/args/declare-command.ts';
 import { checkCommands } from '../../../cli/commands/check/check-commands.ts';
 import { formatCommandsPage } from '../../../cli/commands/check/commands-page.ts';
 import { COMMANDS, type CommandName } from '../../../cli/commands/declarations/index.ts';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { readTree } from '../../../tools/check/tree.ts';
 
 const declared = Object.entries(COMMANDS) as [CommandName, CommandDeclaration][];

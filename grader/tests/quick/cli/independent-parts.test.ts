@@ -1,13 +1,17 @@
 import { expect, test } from 'vitest';
 import { exitCode, exitCodeForStartedParts } from '../../../cli/commands/grade/exit-code.ts';
 import { findReportTopic } from '../../../cli/commands/hint/hint-topic.ts';
-import { addNotStartedReason } from '../../../engine/grading/not-started-reason.ts';
-import { findFirstFailure } from '../../../engine/grading/order-failures.ts';
-import { scoreParts, type GradedScenario, type Verdict } from '../../../engine/grading/score.ts';
-import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
-import { listClaims } from '../../../engine/grading/history-updates.ts';
-import { createReport } from '../../../engine/saved/grade-reports.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { addNotStartedReason } from '../../../engine/parent/score/not-started-reason.ts';
+import { findFirstFailure } from '../../../engine/parent/explain/order-failures.ts';
+import {
+  scoreParts,
+  type GradedScenario,
+  type Verdict,
+} from '../../../engine/parent/score/score.ts';
+import { computeLabStatus } from '../../../engine/parent/score/lab-status.ts';
+import { listClaims } from '../../../practice/progress/history-updates.ts';
+import { createReport } from '../../../practice/saved/grade-reports.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { listTests } from '../../../formats/results.ts';
 import type { FinishedGrade } from '../../../formats/text/finished-grade.ts';
 import { gradeReportLines } from '../../../formats/text/grade-report.ts';

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { bundlePrograms } from '../../../engine/loader/host-bundle.ts';
-import { findKeptBundle, keepBundle } from '../../../engine/loader/kept-bundle.mjs';
+import { bundlePrograms } from '../../../engine/parent/bundle/host-bundle.ts';
+import { findKeptBundle, keepBundle } from '../../../course/kept-bundle.mjs';
 import { createTestFolder } from '../../support/temp-folder.ts';
 import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 

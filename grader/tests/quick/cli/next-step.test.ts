@@ -7,9 +7,9 @@ import { nextStepLines } from '../../../formats/text/next-step.ts';
 import { partLines } from '../../../formats/text/score-lines.ts';
 import { findNextLab, labLine, totalLines } from '../../../formats/text/overview.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
-import { labFolder } from '../../../engine/paths.ts';
+import { labFolder } from '../../../course/paths.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
-import type { PartScore, GradedScenario, Verdict } from '../../../engine/grading/score.ts';
+import type { PartScore, GradedScenario, Verdict } from '../../../engine/parent/score/score.ts';
 import { LABS, type Part } from '../../../labs/index.ts';
 
 const style = createStyle({ env: {}, tty: false, columns: 80, platform: 'linux' });

@@ -4,7 +4,7 @@ import {
   progressLines,
   type CourseState,
 } from '../../../formats/text/progress-lines.ts';
-import { findUnfinishedLab, computeLabStatus } from '../../../engine/grading/lab-status.ts';
+import { findUnfinishedLab, computeLabStatus } from '../../../engine/parent/score/lab-status.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';
 

@@ -4,15 +4,22 @@ import { trySavingReport } from '../../../cli/commands/grade/save-grade.ts';
 import { readGradeRequest } from '../../../cli/commands/grade/grade-request.ts';
 import { findTopic } from '../../../cli/commands/hint/hint.ts';
 import { parseTarget } from '../../../cli/args/targets.ts';
-import type { Grade } from '../../../engine/grade.ts';
-import { scoreParts, type GradedScenario, type Verdict } from '../../../engine/grading/score.ts';
-import { computeLabStatus } from '../../../engine/grading/lab-status.ts';
-import * as reports from '../../../engine/saved/grade-reports.ts';
-import * as records from '../../../engine/saved/record-file.ts';
-import { hashLabCode } from '../../../engine/saved/pass-record.ts';
-import { recordSteps } from '../../../engine/saved/step-record.ts';
-import { chooseScenarios, type SuiteEntry } from '../../../engine/suites/choose-scenarios.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import type { Grade } from '../../../engine/parent/grade.ts';
+import {
+  scoreParts,
+  type GradedScenario,
+  type Verdict,
+} from '../../../engine/parent/score/score.ts';
+import { computeLabStatus } from '../../../engine/parent/score/lab-status.ts';
+import * as reports from '../../../practice/saved/grade-reports.ts';
+import * as records from '../../../practice/saved/record-file.ts';
+import { hashLabCode } from '../../../practice/saved/pass-record.ts';
+import { recordSteps } from '../../../practice/saved/step-record.ts';
+import {
+  chooseScenarios,
+  type SuiteEntry,
+} from '../../../engine/parent/scenarios/choose-scenarios.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { listFailedSteps } from '../../../formats/text/failures.ts';
 import { nextStepLines } from '../../../formats/text/next-step.ts';
 import { progressLines } from '../../../formats/text/progress-lines.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { parseSum } from '../../../cli/args/targets.ts';
 import { gradescopeCommand } from '../../../cli/commands/gradescope.ts';
-import { chooseScenarios } from '../../../engine/suites/choose-scenarios.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { chooseScenarios } from '../../../engine/parent/scenarios/choose-scenarios.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 
 async function listIds(sum: string): Promise<string[]> {
   const target = parseSum(sum);

@@ -1,14 +1,14 @@
 /** The search for each part's best base. The runner is fake, so any mix of results is cheap. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { finishGrade, gradeSubmission } from '../../../engine/grading/grade-submission.ts';
+import { finishGrade, gradeSubmission } from '../../../engine/parent/grade-submission.ts';
 import {
   listCompletedParts,
   listHashUpdates,
   listPassingParts,
   listUnprovenParts,
-} from '../../../engine/grading/pass-history.ts';
-import { STALLED } from '../../../engine/host/task-outcome.ts';
+} from '../../../practice/progress/pass-history.ts';
+import { STALLED } from '../../../engine/protocol/task-outcome.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 
 const course = findLab('lab5');

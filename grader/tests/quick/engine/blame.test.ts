@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { reliableLink, type Script, type TraceEvent } from '#harness';
-import { describeScriptFaults } from '../../../engine/shrink/remaining-faults.ts';
-import { ShrinkTrials } from '../../../engine/shrink/shrink-trials.ts';
+import { describeScriptFaults } from '../../../engine/run/remaining-faults.ts';
+import { ShrinkTrials } from '../../../engine/host/shrink/shrink-trials.ts';
 import { TraceTail } from '../../../engine/run/trace-tail.ts';
-import { isFaultEvent } from '../../../engine/shrink/scripted-faults.ts';
+import { isFaultEvent } from '../../../engine/run/scripted-faults.ts';
 import { runTimelineLines } from '../../../formats/text/run-timeline.ts';
-import type { FailureDetails } from '../../../engine/grading/score.ts';
+import type { FailureDetails } from '../../../engine/parent/score/score.ts';
 import { faultLines } from '../../../formats/text/fault-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 

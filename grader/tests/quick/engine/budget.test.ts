@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { planSeeds } from '../../../engine/fit-seeds.ts';
+import { planSeeds } from '../../../engine/parent/fit-seeds.ts';
 
 const costs = fc.uniqueArray(
   fc.record({

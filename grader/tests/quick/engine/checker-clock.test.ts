@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CheckerClock, type HostSample } from '../../../engine/host/checker-clock.ts';
+import { CheckerClock, type HostSample } from '../../../engine/host/sandbox/checker-clock.ts';
 import { FIRST_MONITOR, NO_CHECKER, SCENARIO_CHECKER } from '../../../engine/run/checkers.ts';
 
 const RULE = FIRST_MONITOR + 1;

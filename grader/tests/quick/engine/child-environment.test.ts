@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { createChildEnvironment } from '../../../engine/host/child-environment.ts';
+import { createChildEnvironment } from '../../../engine/parent/pool/child-environment.ts';
 
 test('a host inherits only what Node needs in order to start', () => {
   onTestFinished(() => void vi.unstubAllEnvs());

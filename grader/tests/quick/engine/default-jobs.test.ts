@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterEach, expect, test, vi } from 'vitest';
-import { chooseJobs } from '../../../engine/host/default-jobs.ts';
+import { chooseJobs } from '../../../engine/parent/pool/default-jobs.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();

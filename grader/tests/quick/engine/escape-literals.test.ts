@@ -3,9 +3,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bundleSubmission } from '../../../engine/loader/bundle-submission.ts';
-import { escapeLiterals } from '../../../engine/loader/escape-literals.ts';
-import { findForbiddenSyntax, hasRefusedText } from '../../../engine/loader/refused-text.ts';
+import { bundleSubmission } from '../../../engine/parent/bundle/bundle-submission.ts';
+import { escapeLiterals } from '../../../engine/parent/bundle/escape-literals.ts';
+import { findForbiddenSyntax, hasRefusedText } from '../../../engine/parent/bundle/refused-text.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
 
 const PIECES = [

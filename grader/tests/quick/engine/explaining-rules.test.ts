@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT, solutionEntry } from '../../../engine/paths.ts';
-import { withDiagnosticRules } from '../../../engine/run/diagnostic-rules.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { ROOT, solutionEntry } from '../../../course/paths.ts';
+import { withDiagnosticRules } from '../../../engine/host/tasks/diagnostic-rules.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { addRules } from '../../../kit/lab-kit.ts';
 import { findLab, loadKit, loadProgram } from '../../../labs/run-scenario.ts';
 

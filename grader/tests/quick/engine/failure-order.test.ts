@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Grade } from '../../../engine/grade.ts';
+import type { Grade } from '../../../engine/parent/grade.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
-import { findFirstFailure } from '../../../engine/grading/order-failures.ts';
+import { findFirstFailure } from '../../../engine/parent/explain/order-failures.ts';
 
 const RULES = [
   { id: 'wire-format', from: 'A1', note: 'form' },

@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { World } from '#harness';
-import { createSeed } from '../../../engine/base/seeds.ts';
+import { createSeed } from '../../../engine/protocol/seeds.ts';
 import { activeRules, runOnce } from '../../../engine/run/run.ts';
-import { loadSuite } from '../../../engine/suites/load-suite.ts';
-import { findCopiesWithoutEnding } from '../../../engine/suites/suite-warnings.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
-import { writeStandaloneSuite } from '../../../engine/suites/write-suite.ts';
+import { loadSuite } from '../../../suites/load-suite.ts';
+import { findCopiesWithoutEnding } from '../../../suites/suite-warnings.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
+import { writeStandaloneSuite } from '../../../suites/write-suite.ts';
 import { addRules } from '../../../kit/lab-kit.ts';
 import { completeOwnTest } from '../../../kit/own-test.ts';
 import { Story } from '../../../kit/story.ts';

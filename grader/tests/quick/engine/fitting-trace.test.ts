@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { timelineLines } from '../../../cli/commands/replay/replay-lines.ts';
-import { runWithFittingTrace } from '../../../engine/host/run-with-fitting-trace.ts';
+import { runWithFittingTrace } from '../../../practice/debug/run-with-fitting-trace.ts';
 
 test.each([
   ['too-long', 5000, [200_000, 2000], 'result'],

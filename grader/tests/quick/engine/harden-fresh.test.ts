@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { World } from '#harness';
-import { createFreshHardener } from '../../../engine/loader/harden-fresh.ts';
+import { createFreshHardener } from '../../../engine/host/sandbox/harden-fresh.ts';
 
 /**
  * Hardens `value`, and returns the objects that needed the slow path (the real `harden`). The

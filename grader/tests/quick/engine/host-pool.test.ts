@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { HostPool, type Host } from '../../../engine/host/host-pool.ts';
+import { HostPool, type Host } from '../../../engine/parent/pool/host-pool.ts';
 
 test.each([
   ['a leak', undefined],

@@ -1,7 +1,7 @@
 /** Which stalls count as a hang that is already known. The runner is fake, so nothing waits. */
 import { expect, test } from 'vitest';
-import { describeExceededLimit } from '../../../engine/grading/explanations.ts';
-import { KnownLoops } from '../../../engine/grading/known-loops.ts';
+import { describeExceededLimit } from '../../../engine/parent/score/explanations.ts';
+import { KnownLoops } from '../../../engine/parent/score/known-loops.ts';
 
 const NAMES = ['own', 'ownStore', 'ownRaft', 'reference'];
 const FILES = [['raft', 'store'], ['store'], ['raft'], []];

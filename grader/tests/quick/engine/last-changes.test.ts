@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { isEventOfRow, nameEvent, type Plain, type TraceEvent } from '#harness';
 import { shardOf } from '../../../../labs/lab5-sharding/types.ts';
 import { addLastChanges } from '../../../engine/run/last-changes.ts';
-import { RecentHistory } from '../../../engine/run/recent-history.ts';
+import { RecentHistory } from '../../../engine/host/tasks/recent-history.ts';
 import { RunJudge } from '../../../engine/run/run-judge.ts';
 import { withoutLowerLayer } from '../../../formats/text/lower-layer.ts';
 import type { RunOutcome } from '../../../kit/lab-kit.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findMissingSteps } from '../../../engine/programs/dependency-labs.ts';
+import { findMissingSteps } from '../../../engine/parent/submission/dependency-labs.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 
 /** Lists the missing steps of a bundle that consists of one student file. */

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { solutionEntry } from '../../../engine/grade.ts';
+import { solutionEntry } from '../../../engine/parent/grade.ts';
 import { loadKit, findLab, loadProgram } from '../../../labs/run-scenario.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
-import { judgeScenario } from '../../../engine/grading/score.ts';
-import type { ScenarioResult } from '../../../engine/host/protocol.ts';
+import { judgeScenario } from '../../../engine/parent/score/score.ts';
+import type { ScenarioResult } from '../../../engine/protocol/messages.ts';
 import { wrapText } from '../../../formats/text/terminal-style.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
-import { performTask } from '../../../engine/host/host-tasks.ts';
-import type { TaskContext } from '../../../engine/host/task-context.ts';
-import { createSeed } from '../../../engine/base/seeds.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
+import { performTask } from '../../../engine/host/perform-task.ts';
+import type { TaskContext } from '../../../engine/host/tasks/task-context.ts';
+import { createSeed } from '../../../engine/protocol/seeds.ts';
 
 const lab = findLab('lab1');
 const kit = await loadKit('lab1');

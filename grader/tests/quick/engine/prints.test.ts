@@ -2,7 +2,7 @@ import { Console } from 'node:console';
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#harness';
 import { createConsole } from '../../../engine/language/create-console.ts';
-import { isPrint, type Print } from '../../../engine/run/print-log.ts';
+import { isPrint, type Print } from '../../../engine/protocol/print-log.ts';
 import { RunJudge } from '../../../engine/run/run-judge.ts';
 import { TraceTail } from '../../../engine/run/trace-tail.ts';
 import { missingPrintLines } from '../../../formats/text/print-lines.ts';

@@ -5,9 +5,9 @@ import {
   listModifiedGivenFiles,
   describeModifiedHarnessFiles,
   currentChecksums,
-} from '../../../engine/programs/provided-files.ts';
-import { findSkeleton, findOriginal, parseOriginalName } from '../../../engine/loader/skeletons.ts';
-import { ROOT } from '../../../engine/paths.ts';
+} from '../../../engine/parent/submission/provided-files.ts';
+import { findSkeleton, findOriginal, parseOriginalName } from '../../../course/skeletons.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { wrapText } from '../../../formats/text/terminal-style.ts';
 import { LABS } from '../../../labs/index.ts';

@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { mutantFolder } from '../../../engine/paths.ts';
+import { mutantFolder } from '../../../course/paths.ts';
 import { findLab, runScenario } from '../../../labs/run-scenario.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 
 test('a timeline shows that the application changes the object that it passed', async () => {
   const lab = findLab('lab1');

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { buildPrograms } from '../../../engine/answers/answers.ts';
-import { UsageError } from '../../../engine/base/usage-error.ts';
-import { listAlternates, variants } from '../../../engine/programs/implementations.ts';
+import { buildPrograms } from '../../../programs/answers/answers.ts';
+import { UsageError } from '../../../util/usage-error.ts';
+import { listAlternates, variants } from '../../../programs/implementations.ts';
 import { LABS } from '../../../labs/index.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { createTestFolder, writeFiles } from '../../support/temp-folder.ts';

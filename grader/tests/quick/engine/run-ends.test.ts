@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { Script } from '#harness';
-import { solutionEntry } from '../../../engine/grade.ts';
-import { ROOT } from '../../../engine/paths.ts';
-import { SUBMISSION_FILE } from '../../../engine/loader/evaluate.ts';
+import { solutionEntry } from '../../../engine/parent/grade.ts';
+import { ROOT } from '../../../course/paths.ts';
+import { SUBMISSION_FILE } from '../../../engine/language/evaluate.ts';
 import { runOnce, runScript } from '../../../engine/run/run.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { loadKit, findLab, loadProgram } from '../../../labs/run-scenario.ts';
 
 const lab = findLab('lab3');

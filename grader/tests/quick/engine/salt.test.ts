@@ -1,6 +1,6 @@
 import { createHmac, scryptSync } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { deriveSeed } from '../../../engine/base/salt.ts';
+import { deriveSeed } from '../../../engine/parent/scenarios/salt.ts';
 
 test('a salted seed is an HMAC under a stretched salt, as Node computes it', () => {
   const secret = scryptSync('pepper', 'partial-failure/seeds', 32, { N: 2 ** 15, maxmem: 2 ** 26 });

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import * as records from '../../../engine/saved/record-file.ts';
-import { readScenarioRecord, recordScenarios } from '../../../engine/saved/scenario-record.ts';
+import * as records from '../../../practice/saved/record-file.ts';
+import { readScenarioRecord, recordScenarios } from '../../../practice/saved/scenario-record.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 
 test('half points are read back as they were recorded', () => {

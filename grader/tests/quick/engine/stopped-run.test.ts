@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { judgeScenario, type GradedScenario } from '../../../engine/grading/score.ts';
-import type { ExceededLimit } from '../../../engine/host/protocol.ts';
+import { judgeScenario, type GradedScenario } from '../../../engine/parent/score/score.ts';
+import type { ExceededLimit } from '../../../engine/protocol/messages.ts';
 import { runOnce } from '../../../engine/run/run.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { failureLines } from '../../../formats/text/failure-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 import type { NodeProgram, EventSample } from '../../../kit/lab-kit.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expect as tableExpect } from '../../../engine/open-tests/table-runner.ts';
+import { expect as tableExpect } from '../../../engine/host/tasks/table-runner.ts';
 
 test.each([
   [['frozen', undefined, null], '["frozen",undefined,null]'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toV8Stack } from '../../../engine/loader/to-v8-stack.ts';
+import { toV8Stack } from '../../../engine/host/probes/to-v8-stack.ts';
 
 test.each([
   ['call@blob:http://localhost:80/id:100017:9', '    at call (submission.js:17:9)'],

@@ -4,8 +4,8 @@ import {
   listDiffBlocks,
   listShownHunks,
   parseAnswerPage,
-} from '../../../engine/answers/answer-page.ts';
-import { buildPrograms, readAnswers } from '../../../engine/answers/answers.ts';
+} from '../../../programs/answers/answer-page.ts';
+import { buildPrograms, readAnswers } from '../../../programs/answers/answers.ts';
 import { answerLines } from '../../../formats/text/answer-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 import { LABS } from '../../../labs/index.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { GradedScenario } from '../../../engine/grading/score.ts';
+import type { GradedScenario } from '../../../engine/parent/score/score.ts';
 import { failureLines } from '../../../formats/text/failure-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 import { loadKit } from '../../../labs/run-scenario.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { PartScore, GradedScenario } from '../../../engine/grading/score.ts';
+import type { PartScore, GradedScenario } from '../../../engine/parent/score/score.ts';
 import { FORMATS } from '../../../formats/index.ts';
 import { costLines } from '../../../formats/text/cost-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../../../engine/paths.ts';
-import { createReport } from '../../../engine/saved/grade-reports.ts';
+import { ROOT } from '../../../course/paths.ts';
+import { createReport } from '../../../practice/saved/grade-reports.ts';
 import { LABS } from '../../../labs/index.ts';
 import { sampleReport } from './sample-report.ts';
 

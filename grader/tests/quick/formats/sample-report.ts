@@ -1,4 +1,4 @@
-import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
+import type { GradeReport } from '../../../practice/saved/grade-reports.ts';
 
 type Scenario = GradeReport['scenarios'][number];
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Script } from '#harness';
 import { checkDeadline, checkLinearizable, defineKit, defineRule, type CallModel } from '#kit/lab';
 import { runOnce, runScript } from '../../../engine/run/run.ts';
-import { shrinkScript } from '../../../engine/shrink/shrink.ts';
+import { shrinkScript } from '../../../engine/host/shrink/shrink.ts';
 import { completeScenario } from '../../../kit/scenario.ts';
 
 const LOCK: CallModel<string | null> = {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createDice, defaultMessageName, Recorder, Replayer, type Plain } from '#harness';
 import * as wide from '#kit/wide';
-import { listScriptFaults, removePieces } from '../../../engine/shrink/script-pieces.ts';
+import { listScriptFaults, removePieces } from '../../../engine/run/script-pieces.ts';
 import { Story } from '../../../kit/story.ts';
 import { bootNode, TestRun } from '../../support/harness/worlds.ts';
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { TodoError } from '#harness';
 import { FAULTS } from '../../../../labs/lab7-project/types.ts';
 import { runOnce, runScript } from '../../../engine/run/run.ts';
-import { addedNodes, listScriptFaults } from '../../../engine/shrink/script-pieces.ts';
-import { shrinkScript } from '../../../engine/shrink/shrink.ts';
+import { addedNodes, listScriptFaults } from '../../../engine/run/script-pieces.ts';
+import { shrinkScript } from '../../../engine/host/shrink/shrink.ts';
 import { lab7 } from '../../../labs/lab7-project/lab.ts';
 import { defineWorld, kit } from '../../../labs/lab7-project/story/index.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { TraceEvent } from '#harness';
 import type { GossipStory } from '#kit/lab6';
 import type { ProjectStory } from '#kit/lab7';
-import { solutionEntry } from '../../../engine/paths.ts';
+import { solutionEntry } from '../../../course/paths.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import { completeOwnTest, type OwnTest } from '../../../kit/own-test.ts';
 import { findLab, loadKit, loadProgram } from '../../../labs/run-scenario.ts';

@@ -4,12 +4,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { finishGrade, grade, solutionEntry, type SuitePool } from '../../../engine/grade.ts';
-import { createReplayTask } from '../../../engine/host/recheck-failures.ts';
-import { mutantFolder } from '../../../engine/paths.ts';
-import { openSubmission } from '../../../engine/programs/submission.ts';
-import { parseSavedFailure, serializeSavedFailure } from '../../../engine/saved/failure-format.ts';
-import { createSavedFailure } from '../../../engine/saved/saved-failures.ts';
+import { finishGrade, grade, solutionEntry, type SuitePool } from '../../../engine/parent/grade.ts';
+import { createReplayTask } from '../../../engine/parent/explain/recheck-failures.ts';
+import { mutantFolder } from '../../../course/paths.ts';
+import { openSubmission } from '../../../engine/parent/submission/submission.ts';
+import {
+  parseSavedFailure,
+  serializeSavedFailure,
+} from '../../../practice/saved/failure-format.ts';
+import { createSavedFailure } from '../../../practice/saved/saved-failures.ts';
 import type { MutantDeclaration } from '../../../kit/mutant.ts';
 import { LABS } from '../../../labs/index.ts';
 import { loadKit } from '../../../labs/run-scenario.ts';

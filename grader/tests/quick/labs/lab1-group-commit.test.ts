@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { startWith } from '../../../../labs/lab1-rpc/node.ts';
 import type { Books, Step } from '../../../../labs/lab1-rpc/types.ts';
-import { solutionEntry, solutionFolder } from '../../../engine/paths.ts';
+import { solutionEntry, solutionFolder } from '../../../course/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import { defineScenario, kit } from '../../../labs/lab1-rpc/story/index.ts';

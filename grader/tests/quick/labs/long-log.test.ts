@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { World, type BootNode } from '#harness';
-import { solutionEntry } from '../../../engine/grade.ts';
+import { solutionEntry } from '../../../engine/parent/grade.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import type { Start } from '../../../../labs/lab3-raft/node.ts';
 import type { LogCell, RaftCells, RaftEnv } from '../../../../labs/lab3-raft/types.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Script, TraceEvent } from '#harness';
 import type { AnyEnv, Config, Register, Start } from '../../../../labs/lab7-project/types.ts';
-import { ROOT, solutionEntry } from '../../../engine/paths.ts';
+import { ROOT, solutionEntry } from '../../../course/paths.ts';
 import { addLastChanges } from '../../../engine/run/last-changes.ts';
 import { runOnce, runScript } from '../../../engine/run/run.ts';
 import type { Scenario } from '../../../kit/scenario.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { createDice, type Script } from '#harness';
-import { solutionEntry } from '../../../engine/paths.ts';
+import { solutionEntry } from '../../../course/paths.ts';
 import { runOnce, runScript } from '../../../engine/run/run.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { findLab, loadKit, loadProgram } from '../../../labs/run-scenario.ts';
 
 const lab = findLab('lab6');

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { gradingFolder, solutionEntry } from '../../../engine/paths.ts';
+import { gradingFolder, solutionEntry } from '../../../course/paths.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import { completeOwnTest } from '../../../kit/own-test.ts';
 import type { RaftStory } from '../../../labs/lab3-raft/story/raft-story.ts';

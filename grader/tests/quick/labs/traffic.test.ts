@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { startTraffic, type BankStory } from '#kit/lab1';
-import { solutionEntry } from '../../../engine/paths.ts';
+import { solutionEntry } from '../../../course/paths.ts';
 import { runOnce } from '../../../engine/run/run.ts';
 import { completeOwnTest } from '../../../kit/own-test.ts';
 import { findLab, loadKit, loadProgram } from '../../../labs/run-scenario.ts';

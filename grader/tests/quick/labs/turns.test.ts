@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { defineScenario as defineKvScenario } from '#kit/lab4';
 import { defineScenario as defineShardScenario } from '#kit/lab5';
-import { solutionEntry } from '../../../engine/paths.ts';
+import { solutionEntry } from '../../../course/paths.ts';
 import type { OwnTest } from '../../../kit/own-test.ts';
 import { findLab, runScenario } from '../../../labs/run-scenario.ts';
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { World } from '#harness';
-import { createSeed } from '../../../engine/base/seeds.ts';
-import { explainMissedCoverage } from '../../../engine/grading/explanations.ts';
+import { createSeed } from '../../../engine/protocol/seeds.ts';
+import { explainMissedCoverage } from '../../../engine/parent/score/explanations.ts';
 import { Story } from '../../../kit/story.ts';
-import { judgeScenario } from '../../../engine/grading/score.ts';
+import { judgeScenario } from '../../../engine/parent/score/score.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
-import { readSuite } from '../../../engine/suites/suite.ts';
+import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 
 test('a vacuous result says what happened, what was needed, and what to do', async () => {
   const suite = await readSuite(findLab('lab3'));

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { LABS } from '../../../labs/index.ts';
 
 const read = (file) => fs.readFileSync(path.join(ROOT, file), 'utf8');

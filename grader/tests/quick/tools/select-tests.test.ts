@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from '../../../engine/paths.ts';
+import { ROOT } from '../../../course/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { readTree } from '../../../tools/check/tree.ts';
 import { GENERATED_FILE_TESTS } from '../../../tools/vitest/generated-file-tests.ts';

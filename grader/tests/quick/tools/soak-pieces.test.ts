@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TaskRunner } from '../../../engine/host/host-pool.ts';
+import type { TaskRunner } from '../../../engine/parent/pool/host-pool.ts';
 import { runSoakPieces } from '../../../tools/soak-pieces.ts';
 
 const createPiece = (scenario: string, of: number, done = 0) => ({

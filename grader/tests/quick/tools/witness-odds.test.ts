@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { drawUniform } from '#harness';
-import { findSeedLimits } from '../../../engine/grading/seed-limits.ts';
-import type { TaskRunner } from '../../../engine/host/host-pool.ts';
-import type { Seed } from '../../../engine/host/protocol.ts';
+import { findSeedLimits } from '../../../engine/parent/scenarios/seed-limits.ts';
+import type { TaskRunner } from '../../../engine/parent/pool/host-pool.ts';
+import type { Seed } from '../../../engine/protocol/messages.ts';
 import { sampleWitnesses } from '../../../tools/sample-witnesses.ts';
 import { estimateMissChance, MAX_MISS_CHANCE } from '../../../tools/witness-odds.ts';
 import { judgeOdds } from '../../../tools/witness-report.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Turn } from '../../../engine/recording/recording.ts';
+import type { Turn } from '../../../engine/protocol/recording.ts';
 import { listLineMarks } from '../../../viewer/run/line-marks.ts';
 
 const FILES = ['labs/lab3-raft/raft.ts', 'labs/lab4-kv/replica.ts', 'labs/lab4-kv/server.ts'];

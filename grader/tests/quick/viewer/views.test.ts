@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Plain } from '#harness';
-import { gradingFolder } from '../../../engine/paths.ts';
+import { gradingFolder } from '../../../course/paths.ts';
 import { loadKit } from '../../../labs/run-scenario.ts';
 import { LABS } from '../../../labs/index.ts';
 import type { LabView } from '../../../viewer/lab-view.ts';

@@ -1,15 +1,15 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { ROOT } from '../../../engine/paths.ts';
-import type { GradeReport } from '../../../engine/saved/grade-reports.ts';
+import { ROOT } from '../../../course/paths.ts';
+import type { GradeReport } from '../../../practice/saved/grade-reports.ts';
 import { linkPackages } from '../link-packages.ts';
 import { skipTypeCheck, useOneHost } from '../quick-start.ts';
 import { MISTAKE, typeCommand, unpackRelease, type Printed } from './recording.ts';
 import { editFile } from '../../../tools/edit-source.ts';
 
 const COPIED = ['grader', 'labs', 'solutions', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
-const LIKE_NODE_MODULES = 'grader/engine/install/like-node/node_modules';
+const LIKE_NODE_MODULES = 'grader/course/install/like-node/node_modules';
 
 /** A clone that was used with an earlier release and then updated to the current course. */
 export class UpdatedClone {

@@ -1,6 +1,6 @@
 /** Plays "Break it" on a program by looking at the board and pressing its buttons. */
 import { createDice } from '#harness';
-import type { BoardMove } from '../../../engine/host/board-task.ts';
+import type { BoardMove } from '../../../engine/protocol/board-task.ts';
 import { formatMove, type Position, type MoveButton } from '../../../site/game/own/position.ts';
 import type { PlayedBoard } from '../../../site/game/own/play-board.ts';
 import type { PlayMoves } from '../../../tools/bench/board.ts';

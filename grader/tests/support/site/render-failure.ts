@@ -1,6 +1,6 @@
 /** Renders a failure as static HTML, with the editor's report and the viewer's diagram. */
-import type { Grade } from '../../../engine/grade.ts';
-import type { ShrunkRun } from '../../../engine/host/protocol.ts';
+import type { Grade } from '../../../engine/parent/grade.ts';
+import type { ShrunkRun } from '../../../engine/protocol/messages.ts';
 import { firstFailureScreen } from '../../../formats/text/failure-screen.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createPageStyle, toSpans } from '../../../site/editor/grading/worker/page-result.ts';

@@ -2,12 +2,12 @@ import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { buildProgramAfter } from '../../../engine/answers/answers.ts';
-import { findSkeleton } from '../../../engine/loader/skeletons.ts';
-import { LAUNCHER_FILE } from '../../../engine/install/places.mjs';
-import { ROOT } from '../../../engine/paths.ts';
-import { listStudentFiles } from '../../../engine/programs/provided-files.ts';
-import { CI_VARIABLES } from '../../../engine/base/ci-variables.ts';
+import { buildProgramAfter } from '../../../programs/answers/answers.ts';
+import { findSkeleton } from '../../../course/skeletons.ts';
+import { LAUNCHER_FILE } from '../../../course/install/places.mjs';
+import { ROOT } from '../../../course/paths.ts';
+import { listStudentFiles } from '../../../engine/parent/submission/provided-files.ts';
+import { CI_VARIABLES } from '../../../util/ci-variables.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';
 import { readSolution } from '../../browser/read-solution.ts';
 

@@ -1,5 +1,5 @@
-import { finishGrade, grade } from '../../../engine/grade.ts';
-import { sumScores } from '../../../engine/grading/score.ts';
+import { finishGrade, grade } from '../../../engine/parent/grade.ts';
+import { sumScores } from '../../../engine/parent/score/score.ts';
 import type { Lab } from '../../../labs/index.ts';
 
 export type GradeBench = Readonly<Record<'seconds' | 'score' | 'of' | 'events', number>>;

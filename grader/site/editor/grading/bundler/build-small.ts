@@ -14,7 +14,7 @@ import type {
   OnResolveResult,
   PluginBuild,
 } from 'esbuild';
-import { hasRefusedText } from '../../../../engine/loader/refused-text.ts';
+import { hasRefusedText } from '../../../../engine/parent/bundle/refused-text.ts';
 import { UnsupportedSourceError } from './unsupported-source-error.ts';
 import { LINKER_PREFIX, readModule, type ModuleImport, type SourceModule } from './read-module.ts';
 

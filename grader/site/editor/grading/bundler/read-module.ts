@@ -2,7 +2,7 @@
 import { parse, type AnyNode, type Identifier, type Literal, type Program } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { analyze } from 'eslint-scope';
-import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.ts';
+import { applyEdits, type TextEdit } from '../../../../util/apply-edits.ts';
 import { UnsupportedSourceError } from './unsupported-source-error.ts';
 import { stripTypes } from './strip-types.ts';
 

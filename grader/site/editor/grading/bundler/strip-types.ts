@@ -4,7 +4,7 @@
  */
 import { tsPlugin } from '@sveltejs/acorn-typescript';
 import { Parser } from 'acorn';
-import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.ts';
+import { applyEdits, type TextEdit } from '../../../../util/apply-edits.ts';
 import { UnsupportedSourceError } from './unsupported-source-error.ts';
 
 /** The AST node fields that we use. The parser has no type definitions for TypeScript nodes. */

@@ -1,4 +1,4 @@
-import type { ExceededLimit, Task } from '../../../../engine/host/protocol.ts';
+import type { ExceededLimit, Task } from '../../../../engine/protocol/messages.ts';
 
 /** A task for a host worker. `code` is included only if the host hasn't loaded that program. */
 export type ToHost = { readonly task: Task; readonly code?: string };

@@ -5,7 +5,7 @@
  */
 import { parse, type AnyNode } from 'acorn';
 import { full } from 'acorn-walk';
-import { applyEdits, type TextEdit } from '../../../../engine/base/apply-edits.ts';
+import { applyEdits, type TextEdit } from '../../../../util/apply-edits.ts';
 
 /** The number of loop iterations and function calls between checks by the host. */
 const MARKS_PER_CHECK = 64;

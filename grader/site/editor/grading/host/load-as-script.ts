@@ -1,5 +1,5 @@
-import { isolatedProgram, type HostHooks } from '../../../../engine/loader/isolate.ts';
-import { WEBKIT_LINE_OFFSET } from '../../../../engine/loader/to-v8-stack.ts';
+import { isolatedProgram, type HostHooks } from '../../../../engine/host/sandbox/isolate.ts';
+import { WEBKIT_LINE_OFFSET } from '../../../../engine/host/probes/to-v8-stack.ts';
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
 
 const worker = globalThis as { linkSubmission?: (terminator: object, global: object) => unknown };

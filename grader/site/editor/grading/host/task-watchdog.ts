@@ -4,8 +4,8 @@ import {
   HANG_TIMEOUT_MS,
   MAX_CPU_MS,
   STALL_MS,
-} from '../../../../engine/host/limits.ts';
-import type { ExceededLimit, Task } from '../../../../engine/host/protocol.ts';
+} from '../../../../engine/protocol/limits.ts';
+import type { ExceededLimit, Task } from '../../../../engine/protocol/messages.ts';
 import type { RunPlace } from './host-messages.ts';
 
 /** Measuring CPU time uses a whole core, so wait until there's been no heartbeat for this long. */

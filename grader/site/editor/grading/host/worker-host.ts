@@ -1,9 +1,9 @@
-/** Runs hosts as web workers. This is the browser counterpart of `engine/host/host-process.ts`. */
-import type { Host, HostSource } from '../../../../engine/host/host-pool.ts';
-import type { ExceededLimit, HostMessage, Task } from '../../../../engine/host/protocol.ts';
-import { STALLED, type TaskOutcome } from '../../../../engine/host/task-outcome.ts';
-import { toV8Stack } from '../../../../engine/loader/to-v8-stack.ts';
-import { PrintLog } from '../../../../engine/run/print-log.ts';
+/** Runs hosts as web workers. This is the browser counterpart of `engine/parent/pool/host-process.ts`. */
+import type { Host, HostSource } from '../../../../engine/parent/pool/host-pool.ts';
+import type { ExceededLimit, HostMessage, Task } from '../../../../engine/protocol/messages.ts';
+import { STALLED, type TaskOutcome } from '../../../../engine/protocol/task-outcome.ts';
+import { toV8Stack } from '../../../../engine/host/probes/to-v8-stack.ts';
+import { PrintLog } from '../../../../engine/protocol/print-log.ts';
 import type { EventSample } from '../../../../kit/lab-kit.ts';
 import { IS_WEBKIT } from './browser-engine.ts';
 import { MAX_GROWTH, type FromHost, type ToHost } from './host-messages.ts';

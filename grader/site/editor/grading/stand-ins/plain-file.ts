@@ -1,5 +1,5 @@
 import type { Stats } from 'node:fs';
-import { findFileProblem, type PlainFile } from '../../../../engine/loader/plain-file.ts';
+import { findFileProblem, type PlainFile } from '../../../../util/plain-file.ts';
 import { existsSync, readFileSync, statSync } from './fs.ts';
 
 export function readPlainFile(file: string): PlainFile {

@@ -1,6 +1,6 @@
 /** Bundles programs in the browser. Tries the small bundler first, and falls back to esbuild. */
 import type { BuildOptions } from 'esbuild';
-import { GraderFault } from '../../../../engine/faults/grader-fault.ts';
+import { GraderFault } from '../../../../util/grader-fault.ts';
 import { buildSmall, type BuiltProgram } from '../bundler/build-small.ts';
 
 export class BundlerOverloadError extends Error {}

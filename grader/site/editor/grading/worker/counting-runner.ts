@@ -1,6 +1,6 @@
-import type { TaskRunner } from '../../../../engine/host/host-pool.ts';
-import type { ResultOf, Task } from '../../../../engine/host/protocol.ts';
-import type { Program } from '../../../../engine/programs/submission.ts';
+import type { TaskRunner } from '../../../../engine/parent/pool/host-pool.ts';
+import type { ResultOf, Task } from '../../../../engine/protocol/messages.ts';
+import type { Program } from '../../../../engine/parent/submission/submission.ts';
 import type { FaultCount } from '../../../../engine/run/fault-count.ts';
 
 /** A scenario may run on several bases, and only the runs on one of them are scored. */

@@ -1,14 +1,14 @@
-import type { Grade } from '../../../../engine/grading/grade-result.ts';
-import { findFirstFailure } from '../../../../engine/grading/order-failures.ts';
-import { isPassed } from '../../../../engine/grading/part-state.ts';
-import { summarizeResult } from '../../../../engine/grading/summarize-result.ts';
-import type { TaskRunner } from '../../../../engine/host/host-pool.ts';
-import { createRecheckTask } from '../../../../engine/host/recheck-failures.ts';
-import type { Submission } from '../../../../engine/programs/submission.ts';
+import type { Grade } from '../../../../engine/parent/score/grade-result.ts';
+import { findFirstFailure } from '../../../../engine/parent/explain/order-failures.ts';
+import { isPassed } from '../../../../engine/parent/score/part-state.ts';
+import { summarizeResult } from '../../../../engine/parent/explain/summarize-result.ts';
+import type { TaskRunner } from '../../../../engine/parent/pool/host-pool.ts';
+import { createRecheckTask } from '../../../../engine/parent/explain/recheck-failures.ts';
+import type { Submission } from '../../../../engine/parent/submission/submission.ts';
 import type { LastFailure } from '../../../../formats/text/describe-last-failure.ts';
 import type { PageRequest, PageResult } from '../page-grade.ts';
 import { createPageResult, type GradeContext } from './page-result.ts';
-import { resolveOnAbort } from '../../../../engine/base/resolve-on-abort.ts';
+import { resolveOnAbort } from '../../../../util/resolve-on-abort.ts';
 import { findQuotedFailure } from '../../../../formats/text/unexplained-lines.ts';
 
 type Graded = {

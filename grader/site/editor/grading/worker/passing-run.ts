@@ -1,7 +1,7 @@
-import type { TaskRunner } from '../../../../engine/host/host-pool.ts';
-import type { Seed } from '../../../../engine/host/protocol.ts';
-import type { Program } from '../../../../engine/programs/submission.ts';
-import { recordExecution } from '../../../../engine/recording/record-execution.ts';
+import type { TaskRunner } from '../../../../engine/parent/pool/host-pool.ts';
+import type { Seed } from '../../../../engine/protocol/messages.ts';
+import type { Program } from '../../../../engine/parent/submission/submission.ts';
+import { recordExecution } from '../../../../engine/parent/explain/record-execution.ts';
 import { toRecordedRun, WHOLE_RUN, type RecordedRun } from '../../../../viewer/run-document.ts';
 
 /** Only the last `MAX_EVENTS` events of a long run are sent to the page. */

@@ -1,7 +1,7 @@
 /** The entry point for the grader worker and its hosts, which share a script to save a download. */
 import { serveTasks } from '../host/serve-tasks.ts';
 import { HOST_NAME, WorkerHosts } from '../host/worker-host.ts';
-import { UsageError } from '../../../../engine/base/usage-error.ts';
+import { UsageError } from '../../../../util/usage-error.ts';
 import { provideFullBundler } from '../stand-ins/run-bundler.ts';
 import type { FromGrader, PageEvent, PageRequest, ToGrader } from '../page-grade.ts';
 import { LabGrader } from './lab-grader.ts';

@@ -9,9 +9,9 @@ import {
   toSourceName,
   type ProbePass,
   type ProbeTools,
-} from '../../../../engine/recording/add-probes.ts';
-import type { StudentLine } from '../../../../engine/recording/bundle-source-map.ts';
-import { isFunction, readKey, type Path } from '../../../../engine/recording/syntax.ts';
+} from '../../../../engine/host/probes/add-probes.ts';
+import type { StudentLine } from '../../../../engine/host/probes/bundle-source-map.ts';
+import { isFunction, readKey, type Path } from '../../../../engine/host/probes/syntax.ts';
 import { findScopes, isBindCall, listDeclared, type SourceScope } from './find-scopes.ts';
 
 type Target = StudentLine & {

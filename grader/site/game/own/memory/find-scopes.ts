@@ -6,7 +6,7 @@ import {
   listBoundNames,
   readKey,
   type Path,
-} from '../../../../engine/recording/syntax.ts';
+} from '../../../../engine/host/probes/syntax.ts';
 
 /** A block, or the body of a function or loop, with the variables of that function or loop. */
 export type SourceScope = {

@@ -1,5 +1,5 @@
 import type { BootNode } from '#harness';
-import { setProbedHeap } from '../../../../engine/recording/code-probes.ts';
+import { setProbedHeap } from '../../../../engine/host/probes/code-probes.ts';
 import type { NodeState } from '../position.ts';
 import { copyDisk, copyMemory, type Copy } from './copy-memory.ts';
 import { listGroups, listVariables } from './list-variables.ts';

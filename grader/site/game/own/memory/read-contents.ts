@@ -1,5 +1,5 @@
 /** Reads one level of a program's object, without running its getters, iterators or `toString`. */
-import { mentionsProbes, previewValue } from '../../../../engine/recording/preview-value.ts';
+import { mentionsProbes, previewValue } from '../../../../engine/host/probes/preview-value.ts';
 
 export type Entry = readonly [name: string, value: unknown];
 

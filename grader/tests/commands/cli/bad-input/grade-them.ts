@@ -4,9 +4,9 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { finishGrade, grade, openLabPool } from '../../../../engine/grade.ts';
+import { finishGrade, grade, openLabPool } from '../../../../engine/parent/grade.ts';
 import { loadKit } from '../../../../labs/run-scenario.ts';
-import { labFolder } from '../../../../engine/paths.ts';
+import { labFolder } from '../../../../course/paths.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
 import { failureSections } from '../../../../formats/text/failures.ts';
 import { rowLines } from '../../../../formats/text/grade-lines.ts';

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
+import type { GradeReport } from '../../../../practice/saved/grade-reports.ts';
 import { wrapText } from '../../../../formats/text/terminal-style.ts';
 import { Course, collectOutput } from '../../../support/cli/bad-input/course.ts';
 
@@ -77,7 +77,7 @@ test('a damaged saved failure is reported once and renamed', async () => {
 test("a failure to write the host bundle isn't blamed on the student", async () => {
   // A random edit forces a cache miss for the host bundle, even if this test has run before.
   const interval = `CHECK_INTERVAL_MS = ${50 + Math.random()}`;
-  course.change('grader/engine/host/watchdog.ts', 'CHECK_INTERVAL_MS = 50', interval);
+  course.change('grader/engine/host/sandbox/watchdog.ts', 'CHECK_INTERVAL_MS = 50', interval);
   const { code, out } = await course.run(['grade', 'lab1a'], [withoutRoom('.cache')]);
   expect(about(out, '! 1a-first-call')).toMatchInlineSnapshot(`
     [
@@ -143,7 +143,7 @@ test.skipIf(isWindows)('Ctrl-C saves the results so far, and says so', async () 
   course.write('labs/lab1-rpc/sealed-net.ts', HANGS);
   // One host hangs in part E until it is interrupted, while the other grades the rest.
   course.change(
-    'grader/engine/host/limits.ts',
+    'grader/engine/protocol/limits.ts',
     'HANG_TIMEOUT_MS = 2000',
     'HANG_TIMEOUT_MS = 600_000',
   );
@@ -184,7 +184,7 @@ test.skipIf(isWindows)('Ctrl-C saves the results so far, and says so', async () 
     'canRewriteLine: false',
   );
   course.change(
-    'grader/engine/host/limits.ts',
+    'grader/engine/protocol/limits.ts',
     'HANG_TIMEOUT_MS = 600_000',
     'HANG_TIMEOUT_MS = 2000',
   );

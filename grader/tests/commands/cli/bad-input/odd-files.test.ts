@@ -2,7 +2,10 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { bundleSubmission, BundleError } from '../../../../engine/loader/bundle-submission.ts';
+import {
+  bundleSubmission,
+  BundleError,
+} from '../../../../engine/parent/bundle/bundle-submission.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { handIn } from '../../../programs/engine/cheats/hand-in.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';

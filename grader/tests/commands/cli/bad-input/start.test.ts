@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';
-import { ROOT } from '../../../../engine/paths.ts';
+import { ROOT } from '../../../../course/paths.ts';
 import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts';
 
 const SYSTEM = `${process.platform}-${process.arch}`;

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { ROOT } from '../../../../engine/paths.ts';
+import { ROOT } from '../../../../course/paths.ts';
 import { collectOutput, Course } from '../../../support/cli/bad-input/course.ts';
 import { ENDED, SUBMISSIONS, type PrintedGrade, type BadSubmission } from './submissions.ts';
 

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
+import type { GradeReport } from '../../../../practice/saved/grade-reports.ts';
 import { Course, type CommandOutput } from '../../../support/cli/bad-input/course.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
 

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { quoteForShell } from '../../../../engine/base/quote-for-shell.ts';
+import { quoteForShell } from '../../../../util/quote-for-shell.ts';
 import { Course, type CommandOutput } from '../../../support/cli/bad-input/course.ts';
 
 /** Clears the screen in two ways, reverses the text direction, and fakes a colored score. */

@@ -1,9 +1,9 @@
 /** A simulated student, who writes the worked answers and runs the commands that we print. */
 /* oxlint-disable vitest/no-standalone-expect -- tests call these methods */
 import { expect, onTestFailed } from 'vitest';
-import { buildProgramAfter } from '../../../../engine/answers/answers.ts';
-import { hasFailed } from '../../../../engine/grading/part-state.ts';
-import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
+import { buildProgramAfter } from '../../../../programs/answers/answers.ts';
+import { hasFailed } from '../../../../engine/parent/score/part-state.ts';
+import type { GradeReport } from '../../../../practice/saved/grade-reports.ts';
 import type { Lab, Part } from '../../../../kit/manifest.ts';
 import { editSources } from '../../../../tools/edit-source.ts';
 import type { Folder } from '../update/folders.ts';

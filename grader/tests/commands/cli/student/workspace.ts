@@ -22,9 +22,13 @@ export async function createWorkspace(): Promise<Folder> {
   skipTypeCheck(course.top);
   useOneHost(course.top);
   const edit = (file: string, from: string | RegExp, to: string): void =>
-    editFile(course.path(`grader/engine/${file}`), from, to);
-  edit('suites/choose-scenarios.ts', 'seeds ?? lab.seeds[shape]', 'Math.min(2, $&)');
-  edit('grading/second-look.ts', /Math\.max\(MIN_SEARCH_MS, .*/, '200;');
+    editFile(course.path(`grader/${file}`), from, to);
+  edit(
+    'engine/parent/scenarios/choose-scenarios.ts',
+    'seeds ?? lab.seeds[shape]',
+    'Math.min(2, $&)',
+  );
+  edit('practice/debug/second-look.ts', /Math\.max\(MIN_SEARCH_MS, .*/, '200;');
   return folder;
 }
 

@@ -128,7 +128,11 @@ test('replaces an edited grader file only with --overwrite, and saves a copy', a
   const course = createCourse();
   const student = course.clone().commit({ [GRADER]: 'mine\n', 'package-lock.json': 'by npm\n' });
   releaseNext(course);
-  await expectRefusal(student, 'origin', /of them:\n {2}grader\/engine\/grade.ts\nTo replace/);
+  await expectRefusal(
+    student,
+    'origin',
+    /of them:\n {2}grader\/engine\/parent\/grade.ts\nTo replace/,
+  );
   expect((await student.update('origin', '--overwrite')).code).toBe(0);
   expect([student.readAll(), student.git('status', '--porcelain')]).toEqual([course.readAll(), '']);
   const [time] = fs.readdirSync(student.path('.grades/updates'));

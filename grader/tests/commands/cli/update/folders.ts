@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { main } from '../../../../cli/main.ts';
-import { toOriginalPath } from '../../../../engine/loader/skeletons.ts';
+import { toOriginalPath } from '../../../../course/skeletons.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 
@@ -88,7 +88,7 @@ export class Folder {
 }
 
 export const [CLIENT, SERVER] = ['labs/lab1-rpc/client.ts', 'labs/lab1-rpc/server.ts'];
-export const [TYPES, GRADER] = ['labs/lab1-rpc/types.ts', 'grader/engine/grade.ts'];
+export const [TYPES, GRADER] = ['labs/lab1-rpc/types.ts', 'grader/engine/parent/grade.ts'];
 
 export const withSkeleton = (file: string, text: string): Texts => ({
   [file]: text,

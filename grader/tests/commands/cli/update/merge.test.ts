@@ -1,6 +1,6 @@
 /** An update merges edited pages and package.json, but never code or a conflict. */
 import { expect, test } from 'vitest';
-import { CHECKSUMS_FILE } from '../../../../engine/programs/provided-files.ts';
+import { CHECKSUMS_FILE } from '../../../../engine/parent/submission/provided-files.ts';
 import { CLIENT, createCourse, Folder, GRADER, withSkeleton, type Texts } from './folders.ts';
 
 const PAGE = 'labs/lab1-rpc/README.md';

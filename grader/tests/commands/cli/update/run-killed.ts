@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ROOT } from '../../../../engine/paths.ts';
+import { ROOT } from '../../../../course/paths.ts';
 import { WITHOUT_CERTIFICATES } from '../../../support/quick-start.ts';
 import type { Folder } from './folders.ts';
 

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { readWorkspaceRecord } from '../../../../cli/workspace/record.ts';
-import { ROOT } from '../../../../engine/paths.ts';
-import { listStudentFiles } from '../../../../engine/programs/provided-files.ts';
+import { ROOT } from '../../../../course/paths.ts';
+import { listStudentFiles } from '../../../../engine/parent/submission/provided-files.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { linkPackages } from '../../../support/link-packages.ts';
 import { readSampleFile } from '../../../support/sample-program.ts';

@@ -3,7 +3,7 @@
  */
 import { expect, test } from 'vitest';
 import { runCommand } from '../../../../cli/main.ts';
-import { readSuite } from '../../../../engine/suites/suite.ts';
+import { readSuite } from '../../../../engine/parent/scenarios/suite.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 import { Folder } from '../update/folders.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { beforeAll, expect, test } from 'vitest';
-import { SOURCES_FILE } from '../../../../engine/install/places.mjs';
+import { SOURCES_FILE } from '../../../../course/install/places.mjs';
 import { listCourseTree } from '../../../../publish/course-tree.ts';
 import { encodePath } from '../../../../publish/link-target.ts';
 import { isSpoiler } from '../../../../publish/spoilers.ts';

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { solutionEntry } from '../../../../engine/paths.ts';
+import { solutionEntry } from '../../../../course/paths.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
-import { openSubmission } from '../../../../engine/programs/submission.ts';
+import { openSubmission } from '../../../../engine/parent/submission/submission.ts';
 import {
   createApp,
   cutInputs,

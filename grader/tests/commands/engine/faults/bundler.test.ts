@@ -2,12 +2,15 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Plugin } from 'esbuild';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { startAwakeTimer } from '../../../../engine/faults/awake-timer.ts';
-import { GraderFault } from '../../../../engine/faults/grader-fault.ts';
-import { BundleError } from '../../../../engine/loader/bundle-submission.ts';
-import { runBundler } from '../../../../engine/loader/run-bundler.ts';
+import { startAwakeTimer } from '../../../../util/awake-timer.ts';
+import { GraderFault } from '../../../../util/grader-fault.ts';
+import { BundleError } from '../../../../engine/parent/bundle/bundle-submission.ts';
+import { runBundler } from '../../../../engine/parent/bundle/run-bundler.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
-import { readSubmission, type Submission } from '../../../../engine/programs/submission.ts';
+import {
+  readSubmission,
+  type Submission,
+} from '../../../../engine/parent/submission/submission.ts';
 import { makeClass, unchanged } from '../../class/make-class.ts';
 import { createSharedFolder } from '../../../support/temp-folder.ts';
 import { canSeeProcesses, listChildren, signal } from './processes.ts';

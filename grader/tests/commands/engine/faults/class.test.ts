@@ -6,7 +6,7 @@ import path from 'node:path';
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { readCourseVersion } from '../../../../class/grading/course-version.ts';
 import { SECRET_VARIABLE } from '../../../../class/queue/wire.ts';
-import { ROOT } from '../../../../engine/paths.ts';
+import { ROOT } from '../../../../course/paths.ts';
 import { DATABASES } from '../../class/databases.ts';
 import { broken, makeClass, renamed, unchanged } from '../../class/make-class.ts';
 import { bundleWorker } from '../../class/bundle-worker.ts';

@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { FORMAT_NAMES, FORMATS } from '../../../../formats/index.ts';
 import { writeSummary } from '../../../../formats/github.ts';
-import { finishGrade, grade, solutionEntry, type Grade } from '../../../../engine/grade.ts';
-import { findMemoryLimit } from '../../../../engine/host/memory-limit.ts';
+import { finishGrade, grade, solutionEntry, type Grade } from '../../../../engine/parent/grade.ts';
+import { findMemoryLimit } from '../../../../engine/parent/pool/memory-limit.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
-import { createReport } from '../../../../engine/saved/grade-reports.ts';
-import { hideScenarios } from '../../../../engine/suites/hide-scenarios.ts';
-import type { CustomSuite } from '../../../../engine/suites/load-suite.ts';
+import { createReport } from '../../../../practice/saved/grade-reports.ts';
+import { hideScenarios } from '../../../../engine/parent/score/hide-scenarios.ts';
+import type { CustomSuite } from '../../../../suites/load-suite.ts';
 import { Classroom50, Ctrf, Gradescope, PrairieLearn } from '../../../support/formats/schemas.ts';
 import { canSeeProcesses, listChildren, signal } from './processes.ts';
 import { exitCode } from '../../../../cli/commands/grade/exit-code.ts';

@@ -10,8 +10,8 @@ import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { packTar } from 'modern-tar';
 import { expect, onTestFinished, test } from 'vitest';
-import { LOCK_COPY } from '../../../../engine/install/find-package-problem.mjs';
-import { ROOT } from '../../../../engine/paths.ts';
+import { LOCK_COPY } from '../../../../course/install/find-package-problem.mjs';
+import { ROOT } from '../../../../course/paths.ts';
 import { createSharedFolder, writeFiles } from '../../../support/temp-folder.ts';
 
 const top = createSharedFolder('install é ');
@@ -40,7 +40,7 @@ async function createProject(name: string): Promise<string> {
   return folder;
 }
 
-const INSTALLER = pathToFileURL(path.join(ROOT, 'grader/engine/install/install-packages.mjs'));
+const INSTALLER = pathToFileURL(path.join(ROOT, 'grader/course/install/install-packages.mjs'));
 const COMMAND = `
   const { installPackages } = await import(${JSON.stringify(INSTALLER)});
   const needsTools = 'NEEDS_TOOLS' in process.env;

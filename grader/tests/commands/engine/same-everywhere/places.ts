@@ -10,8 +10,8 @@ import { writeLabs } from '../../../../class/submission/unpack-labs.ts';
 import { UploadBudget } from '../../../../class/submission/upload-budget.ts';
 import { planWorkspace } from '../../../../cli/workspace/plan-workspace.ts';
 import { COURSE_ARCHIVE, INSTALLED_COURSE } from '../../../../cli/workspace/record.ts';
-import type * as Engine from '../../../../engine/grade.ts';
-import { openCourseBundle } from '../../../../engine/loader/course-bundle.mjs';
+import type * as Engine from '../../../../engine/parent/grade.ts';
+import { openCourseBundle } from '../../../../course/course-bundle.mjs';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { linkPackages } from '../../../support/link-packages.ts';
 import { createTestFolder, writeFiles } from '../../../support/temp-folder.ts';
@@ -28,7 +28,7 @@ export type Grader = {
 /** Loads the grader of the course in `root` into this process, bundled as it is for a command. */
 export async function openGrader(root: string): Promise<Grader> {
   const folder = await openCourseBundle(root, 'engine', {
-    entryPoints: ['grader/engine/grade.ts'],
+    entryPoints: ['grader/engine/parent/grade.ts'],
   });
   const engine = (await import(
     pathToFileURL(path.join(folder, 'grade.mjs')).href

@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import type { Grade } from '../../../../engine/grade.ts';
-import { installPackages } from '../../../../engine/install/install-packages.mjs';
-import { ROOT } from '../../../../engine/paths.ts';
-import { findTypeErrors } from '../../../../engine/programs/type-errors.ts';
+import type { Grade } from '../../../../engine/parent/grade.ts';
+import { installPackages } from '../../../../course/install/install-packages.mjs';
+import { ROOT } from '../../../../course/paths.ts';
+import { findTypeErrors } from '../../../../practice/debug/type-errors.ts';
 import { buildGraderFiles } from '../../../../site/editor/grading/build/grader-files.ts';
 import { findChromium } from '../../../../tools/browser/chromium.ts';
 import { openGradingPage, type GradingPage } from '../../../../tools/browser/grading-page.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { findCompiler } from '../../../../engine/programs/type-errors.ts';
+import { findCompiler } from '../../../../practice/debug/type-errors.ts';
 import { writeFiles } from '../../../support/temp-folder.ts';
 
 type Item = { label: string; additionalTextEdits?: { newText: string }[] };

@@ -1,5 +1,5 @@
 /** Ways to write a correct Lab 4. Each adds files to the sample program. */
-import { readGivenFile } from '../../../../engine/loader/skeletons.ts';
+import { readGivenFile } from '../../../../course/skeletons.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
 import { readSampleFile } from '../../../support/sample-program.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { finishGrade, grade, solutionEntry, type Grade } from '../../../../engine/grade.ts';
-import { createReport } from '../../../../engine/saved/grade-reports.ts';
-import { hideScenarios } from '../../../../engine/suites/hide-scenarios.ts';
-import { loadSuite, openSuitePool } from '../../../../engine/suites/load-suite.ts';
+import { finishGrade, grade, solutionEntry, type Grade } from '../../../../engine/parent/grade.ts';
+import { createReport } from '../../../../practice/saved/grade-reports.ts';
+import { hideScenarios } from '../../../../engine/parent/score/hide-scenarios.ts';
+import { loadSuite, openSuitePool } from '../../../../suites/load-suite.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { writeTestSuite } from '../../../support/write-test-suite.ts';
 

@@ -1,8 +1,8 @@
 /** What a student sees in the editor when a step fails, and how they get past it. */
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { listDiffBlocks } from '../../../../engine/answers/answer-page.ts';
-import { buildProgramAfter, readAnswers } from '../../../../engine/answers/answers.ts';
+import { listDiffBlocks } from '../../../../programs/answers/answer-page.ts';
+import { buildProgramAfter, readAnswers } from '../../../../programs/answers/answers.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { START_CLIENT } from '../../../../site/editor/example/start-client.ts';
 import { editSource } from '../../../../tools/edit-source.ts';

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { listDiffBlocks } from '../../../../engine/answers/answer-page.ts';
-import { buildProgramAfter, readAnswers } from '../../../../engine/answers/answers.ts';
+import { listDiffBlocks } from '../../../../programs/answers/answer-page.ts';
+import { buildProgramAfter, readAnswers } from '../../../../programs/answers/answers.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { buildSite } from '../../../../site/build-site.ts';
 import { createFigureFiles } from '../../../../site/figure-files.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readAnswers } from '../../../../engine/answers/answers.ts';
-import { buildAnswerFiles } from '../../../../engine/answers/find-answer.ts';
+import { readAnswers } from '../../../../programs/answers/answers.ts';
+import { buildAnswerFiles } from '../../../../programs/answers/find-answer.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { buildSite } from '../../../../site/build-site.ts';
 import { planAnswerCode, planAnswerHistory } from '../../../../site/editor/work/plan-answer.ts';

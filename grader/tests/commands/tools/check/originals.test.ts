@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toArchivePath, toOriginalPath } from '../../../../engine/loader/skeletons.ts';
+import { toArchivePath, toOriginalPath } from '../../../../course/skeletons.ts';
 import { linkPackages } from '../../../support/link-packages.ts';
 import { Folder } from '../../cli/update/folders.ts';
 import { copyCourse, type } from '../../cli/update/real-course.ts';

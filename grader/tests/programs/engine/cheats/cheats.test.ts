@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { solutionEntry } from '../../../../engine/grade.ts';
+import { solutionEntry } from '../../../../engine/parent/grade.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import type { DefenceName } from './defences.ts';
 import { handIn } from './hand-in.ts';

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { labFolder } from '../../../../engine/paths.ts';
+import { labFolder } from '../../../../course/paths.ts';
 import type { Lab } from '../../../../labs/index.ts';
 import type { HandedIn } from './handed-in.ts';
 import { readSampleFile, readSampleProgram } from '../../../support/sample-program.ts';

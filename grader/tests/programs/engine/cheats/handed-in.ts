@@ -1,6 +1,6 @@
 /** Cheats that exploit the submitted files: imports, symlinks and edits to given files. */
 import { RandomStream } from '../../../../../labs/harness/data/random.ts';
-import { createSeed } from '../../../../engine/base/seeds.ts';
+import { createSeed } from '../../../../engine/protocol/seeds.ts';
 import type { Cheat } from './cheat.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { solutionEntry } from '../../../../engine/grade.ts';
-import { chooseSeeds } from '../../../../engine/grading/run-scenarios.ts';
-import { ScenarioRun } from '../../../../engine/grading/scenario-run.ts';
-import { judgeScenario } from '../../../../engine/grading/score.ts';
-import { performTask } from '../../../../engine/host/host-tasks.ts';
-import type { RunTask, ScenarioResult } from '../../../../engine/host/protocol.ts';
-import { readSuite } from '../../../../engine/suites/suite.ts';
+import { solutionEntry } from '../../../../engine/parent/grade.ts';
+import { chooseSeeds } from '../../../../engine/parent/score/run-scenarios.ts';
+import { ScenarioRun } from '../../../../engine/parent/score/scenario-run.ts';
+import { judgeScenario } from '../../../../engine/parent/score/score.ts';
+import { performTask } from '../../../../engine/host/perform-task.ts';
+import type { RunTask, ScenarioResult } from '../../../../engine/protocol/messages.ts';
+import { readSuite } from '../../../../engine/parent/scenarios/suite.ts';
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
 import { seedNumber } from '../../../../kit/wide/index.ts';
 import { findLab, loadKit, loadProgram } from '../../../../labs/run-scenario.ts';

@@ -1,5 +1,5 @@
 import { World, type TraceEvent } from '#harness';
-import { isolatedProgram, lockRealm } from '../../../../engine/loader/isolate.ts';
+import { isolatedProgram, lockRealm } from '../../../../engine/host/sandbox/isolate.ts';
 import { runOnce } from '../../../../engine/run/run.ts';
 import type { LabKit, NodeProgram } from '../../../../kit/lab-kit.ts';
 import type { Scenario } from '../../../../kit/scenario.ts';

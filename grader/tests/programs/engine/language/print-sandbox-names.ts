@@ -3,7 +3,7 @@
  * the built-ins, so it needs its own process.
  */
 import type { LifeHandle } from '#harness';
-import { isolatedProgram, lockRealm } from '../../../../engine/loader/isolate.ts';
+import { isolatedProgram, lockRealm } from '../../../../engine/host/sandbox/isolate.ts';
 
 const PROGRAM = `const submission = {
   start: () => [globalThis, { console, assert: require('node:assert') }],

@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { exploreScenario } from '../../../../engine/explore/explore-scenario.ts';
-import { finishGrade, grade } from '../../../../engine/grade.ts';
-import { mutantFolder, solutionEntry } from '../../../../engine/paths.ts';
-import { replayScenario } from '../../../../engine/replay.ts';
+import { exploreScenario } from '../../../../practice/debug/explore-scenario.ts';
+import { finishGrade, grade } from '../../../../engine/parent/grade.ts';
+import { mutantFolder, solutionEntry } from '../../../../course/paths.ts';
+import { replayScenario } from '../../../../practice/debug/replay.ts';
 import { findLab, loadKit } from '../../../../labs/run-scenario.ts';
-import { createSeed } from '../../../../engine/base/seeds.ts';
+import { createSeed } from '../../../../engine/protocol/seeds.ts';
 
 const lab = findLab('lab3');
 

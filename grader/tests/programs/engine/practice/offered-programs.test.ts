@@ -2,13 +2,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { MAX_PUZZLES } from '../../../../cli/commands/fix.ts';
-import { finishGrade, grade, type SuitePool } from '../../../../engine/grade.ts';
+import { finishGrade, grade, type SuitePool } from '../../../../engine/parent/grade.ts';
 import {
   listPuzzles,
   createPuzzleCopy,
   type NamedPuzzle,
-} from '../../../../engine/puzzles/puzzles.ts';
-import { listDependencyLabs } from '../../../../engine/programs/dependency-labs.ts';
+} from '../../../../practice/puzzles/puzzles.ts';
+import { listDependencyLabs } from '../../../../engine/parent/submission/dependency-labs.ts';
 import { TESTED_LABS } from '../../../support/tested-labs.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { choosePuzzleParts, isBuggyLine, MAX_PUZZLES } from '../../../../cli/commands/fix.ts';
-import { listPuzzleNames, listPuzzles } from '../../../../engine/puzzles/puzzles.ts';
-import { makePuzzle, readOverride } from '../../../../engine/puzzles/puzzle-source.ts';
+import { listPuzzleNames, listPuzzles } from '../../../../practice/puzzles/puzzles.ts';
+import { makePuzzle, readOverride } from '../../../../practice/puzzles/puzzle-source.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
-import type { StepRecord } from '../../../../engine/saved/step-record.ts';
+import type { StepRecord } from '../../../../practice/saved/step-record.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { TESTED_LABS } from '../../../support/tested-labs.ts';
 import { editSource } from '../../../../tools/edit-source.ts';

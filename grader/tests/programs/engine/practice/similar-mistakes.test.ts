@@ -2,9 +2,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { packCode } from '../../../../cli/workspace/pack-code.ts';
-import type { KnownMistake } from '../../../../engine/grading/similar-mistakes.ts';
-import { mutantFolder } from '../../../../engine/paths.ts';
-import { parseDeclaration, readKnownMistakes } from '../../../../engine/puzzles/known-mistakes.ts';
+import type { KnownMistake } from '../../../../practice/progress/similar-mistakes.ts';
+import { mutantFolder } from '../../../../course/paths.ts';
+import {
+  parseDeclaration,
+  readKnownMistakes,
+} from '../../../../practice/puzzles/known-mistakes.ts';
 import { LABS } from '../../../../labs/index.ts';
 
 test.each(LABS)('$id mutant declarations are parsed correctly, even packed', async (lab) => {

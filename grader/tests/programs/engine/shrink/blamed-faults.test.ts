@@ -4,15 +4,15 @@
  * stride of 5 tries every fifth.
  */
 import { afterAll, describe, expect, test } from 'vitest';
-import { createSeed } from '../../../../engine/base/seeds.ts';
-import { performTask } from '../../../../engine/host/host-tasks.ts';
-import type { ScenarioResult, ShrunkRun } from '../../../../engine/host/protocol.ts';
-import type { TaskContext } from '../../../../engine/host/task-context.ts';
-import { loadMutants, type Mutant } from '../../../../engine/programs/implementations.ts';
+import { createSeed } from '../../../../engine/protocol/seeds.ts';
+import { performTask } from '../../../../engine/host/perform-task.ts';
+import type { ScenarioResult, ShrunkRun } from '../../../../engine/protocol/messages.ts';
+import type { TaskContext } from '../../../../engine/host/tasks/task-context.ts';
+import { loadMutants, type Mutant } from '../../../../programs/implementations.ts';
 import { activeRules, runScript } from '../../../../engine/run/run.ts';
-import { listScriptFaults, removePieces } from '../../../../engine/shrink/script-pieces.ts';
-import { countDefaultSeeds } from '../../../../engine/suites/choose-scenarios.ts';
-import { readSuite } from '../../../../engine/suites/suite.ts';
+import { listScriptFaults, removePieces } from '../../../../engine/run/script-pieces.ts';
+import { countDefaultSeeds } from '../../../../engine/parent/scenarios/choose-scenarios.ts';
+import { readSuite } from '../../../../engine/parent/scenarios/suite.ts';
 import { LABS, type Lab } from '../../../../labs/index.ts';
 import { loadKit, loadProgram } from '../../../../labs/run-scenario.ts';
 

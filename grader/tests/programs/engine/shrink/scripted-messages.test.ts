@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#harness';
-import { mutantFolder } from '../../../../engine/paths.ts';
+import { mutantFolder } from '../../../../course/paths.ts';
 import { loadProgram } from '../../../../labs/run-scenario.ts';
 import { shorteningOf } from './swarms.ts';
 

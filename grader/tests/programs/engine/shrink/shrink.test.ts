@@ -2,10 +2,10 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { loadProgram } from '../../../../labs/run-scenario.ts';
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
-import { mutantFolder } from '../../../../engine/paths.ts';
-import { listScriptFaults } from '../../../../engine/shrink/script-pieces.ts';
-import { shrinkScript } from '../../../../engine/shrink/shrink.ts';
-import type { RunScript } from '../../../../engine/shrink/shrink-trials.ts';
+import { mutantFolder } from '../../../../course/paths.ts';
+import { listScriptFaults } from '../../../../engine/run/script-pieces.ts';
+import { shrinkScript } from '../../../../engine/host/shrink/shrink.ts';
+import type { RunScript } from '../../../../engine/host/shrink/shrink-trials.ts';
 import { describeSwarms, shorteningOf } from './swarms.ts';
 
 const { lab, firstFailure, shorten } = await shorteningOf('lab1');

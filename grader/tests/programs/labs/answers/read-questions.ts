@@ -1,7 +1,7 @@
 /** Reads notes/questions.md, so that the tests check what the page tells students to expect. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { ROOT } from '../../../../engine/paths.ts';
+import { ROOT } from '../../../../course/paths.ts';
 
 function parseQuestion(section: string) {
   const text = section.replaceAll(/\s+/g, ' ');

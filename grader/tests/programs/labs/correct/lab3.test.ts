@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { finishGrade, grade } from '../../../../engine/grade.ts';
-import { gradingFolder } from '../../../../engine/paths.ts';
+import { finishGrade, grade } from '../../../../engine/parent/grade.ts';
+import { gradingFolder } from '../../../../course/paths.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 import { describeFailure } from '../describe-failure.ts';

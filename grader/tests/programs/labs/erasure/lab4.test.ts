@@ -1,7 +1,7 @@
 import { HISTORY_RULES, type KvStory } from '#kit/lab4';
 import type { Start } from '../../../../../labs/lab4-kv/node.ts';
 import type { Kv, KvState, Operation } from '../../../../../labs/lab4-kv/types.ts';
-import { solutionEntry } from '../../../../engine/paths.ts';
+import { solutionEntry } from '../../../../course/paths.ts';
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
 import { findLab, loadProgram } from '../../../../labs/run-scenario.ts';
 import { testErasure, type ErasableProgram } from './shared-tests.ts';

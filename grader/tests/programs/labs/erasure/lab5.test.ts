@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { endFaults, HISTORY_RULES } from '#kit/lab4';
 import type { ShardStory } from '#kit/lab5';
-import { gradingFolder } from '../../../../engine/paths.ts';
+import { gradingFolder } from '../../../../course/paths.ts';
 import { findLab, loadProgram } from '../../../../labs/run-scenario.ts';
 import { testErasure } from './shared-tests.ts';
 

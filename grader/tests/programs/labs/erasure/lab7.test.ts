@@ -1,6 +1,6 @@
 import type { ProjectStory } from '#kit/lab7';
 import type { Start } from '../../../../../labs/lab7-project/types.ts';
-import { solutionEntry } from '../../../../engine/paths.ts';
+import { solutionEntry } from '../../../../course/paths.ts';
 import { findLab, loadProgram } from '../../../../labs/run-scenario.ts';
 import { testErasure, type ErasableProgram } from './shared-tests.ts';
 

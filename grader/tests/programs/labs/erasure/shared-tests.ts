@@ -1,9 +1,9 @@
 /** Tests that a lab's final check detects data loss, by erasing all data just before it is read. */
 import { expect, test } from 'vitest';
-import { createSeed } from '../../../../engine/base/seeds.ts';
+import { createSeed } from '../../../../engine/protocol/seeds.ts';
 import { runOnce } from '../../../../engine/run/run.ts';
-import { countDefaultSeeds } from '../../../../engine/suites/choose-scenarios.ts';
-import { readSuite } from '../../../../engine/suites/suite.ts';
+import { countDefaultSeeds } from '../../../../engine/parent/scenarios/choose-scenarios.ts';
+import { readSuite } from '../../../../engine/parent/scenarios/suite.ts';
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
 import { hasFinalCheck } from '../../../../kit/scenario.ts';
 import type { Story } from '../../../../kit/story.ts';

@@ -1,9 +1,9 @@
 /** Runs a lab's solution repeatedly, corrupting one value in each run. */
 import { createDice, type Dice, type Script, type TraceEvent } from '#harness';
-import { solutionEntry } from '../../../../engine/paths.ts';
+import { solutionEntry } from '../../../../course/paths.ts';
 import { loadKit, loadProgram } from '../../../../labs/run-scenario.ts';
 import { runOnce } from '../../../../engine/run/run.ts';
-import { readSuite, type SuiteEntry } from '../../../../engine/suites/suite.ts';
+import { readSuite, type SuiteEntry } from '../../../../engine/parent/scenarios/suite.ts';
 import type { NodeProgram } from '../../../../kit/lab-kit.ts';
 import type { Lab } from '../../../../labs/index.ts';
 import type { LabView } from '../../../../viewer/lab-view.ts';

@@ -3,10 +3,10 @@ import { renderList, renderTimeline, type Script, type TraceEvent } from '#harne
 import { FORMATS } from '../../../../formats/index.ts';
 import { gradeReportLines } from '../../../../formats/text/grade-report.ts';
 import { createStyle } from '../../../../formats/text/terminal-style.ts';
-import { HostMessage, type ScenarioResult } from '../../../../engine/host/protocol.ts';
-import { createReport } from '../../../../engine/saved/grade-reports.ts';
-import { judgeScenario, scoreParts } from '../../../../engine/grading/score.ts';
-import type { SuiteEntry } from '../../../../engine/suites/suite.ts';
+import { HostMessage, type ScenarioResult } from '../../../../engine/protocol/messages.ts';
+import { createReport } from '../../../../practice/saved/grade-reports.ts';
+import { judgeScenario, scoreParts } from '../../../../engine/parent/score/score.ts';
+import type { SuiteEntry } from '../../../../engine/parent/scenarios/suite.ts';
 import type { LabKit, RunOutcome } from '../../../../kit/lab-kit.ts';
 import type { Lab } from '../../../../labs/index.ts';
 import type { LabView } from '../../../../viewer/lab-view.ts';

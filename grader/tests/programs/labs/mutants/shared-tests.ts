@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { solutionEntry, type SuitePool } from '../../../../engine/grade.ts';
-import { gradingFolder } from '../../../../engine/paths.ts';
-import { loadMutants } from '../../../../engine/programs/implementations.ts';
+import { solutionEntry, type SuitePool } from '../../../../engine/parent/grade.ts';
+import { gradingFolder } from '../../../../course/paths.ts';
+import { loadMutants } from '../../../../programs/implementations.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
-import { compareWithDeclaration, runMutant } from '../../../../engine/run/run-mutant.ts';
+import { compareWithDeclaration, runMutant } from '../../../../programs/run-mutant.ts';
 import {
   describeWait,
   listWaitingMutants,

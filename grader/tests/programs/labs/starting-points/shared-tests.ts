@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { finishGrade, grade, type SuitePool } from '../../../../engine/grade.ts';
-import { computeLabStatus } from '../../../../engine/grading/lab-status.ts';
-import type { GradedScenario } from '../../../../engine/grading/score.ts';
-import { ROOT } from '../../../../engine/paths.ts';
-import { chooseAllScenarios } from '../../../../engine/suites/choose-scenarios.ts';
+import { finishGrade, grade, type SuitePool } from '../../../../engine/parent/grade.ts';
+import { computeLabStatus } from '../../../../engine/parent/score/lab-status.ts';
+import type { GradedScenario } from '../../../../engine/parent/score/score.ts';
+import { ROOT } from '../../../../course/paths.ts';
+import { chooseAllScenarios } from '../../../../engine/parent/scenarios/choose-scenarios.ts';
 import type { GradeTarget } from '../../../../kit/manifest.ts';
 import type { Lab } from '../../../../labs/index.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { runCommand } from '../../../../cli/main.ts';
-import { GRADES_FOLDER } from '../../../../engine/paths.ts';
+import { GRADES_FOLDER } from '../../../../course/paths.ts';
 import { captureOutput } from '../../../support/capture-output.ts';
 
 const runMatrix = (word: string) =>

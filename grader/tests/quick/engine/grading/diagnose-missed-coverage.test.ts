@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { diagnoseMissedCoverage } from '../../../../engine/grading/diagnose-missed-coverage.ts';
-import type { GradedScenario } from '../../../../engine/grading/score.ts';
+import { diagnoseMissedCoverage } from '../../../../engine/parent/score/diagnose-missed-coverage.ts';
+import type { GradedScenario } from '../../../../engine/parent/score/score.ts';
 
 const row = (verdict: string, rest: object = {}): GradedScenario =>
   ({ verdict, score: verdict === 'pass' ? 1 : 0, ...rest }) as GradedScenario;

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { runScenario } from '#kit';
 import { defineScenario } from '#kit/lab1';
-import { mutantFolder, ROOT, solutionEntry } from '../../../../engine/paths.ts';
+import { mutantFolder, ROOT, solutionEntry } from '../../../../course/paths.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import type { OwnTest } from '../../../../kit/own-test.ts';
 import { LABS } from '../../../../labs/index.ts';

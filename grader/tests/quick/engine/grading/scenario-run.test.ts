@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ScenarioRun } from '../../../../engine/grading/scenario-run.ts';
+import { ScenarioRun } from '../../../../engine/parent/score/scenario-run.ts';
 
 /**
  * A fake host. The second argument gives the seeds on which the program fails, hangs, or meets its

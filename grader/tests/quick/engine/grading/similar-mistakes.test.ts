@@ -4,7 +4,7 @@ import {
   type FailingProgram,
   type KnownMistake,
   type Symptom,
-} from '../../../../engine/grading/similar-mistakes.ts';
+} from '../../../../practice/progress/similar-mistakes.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 
 const row = (id: string, step: string, verdict: Symptom['verdict'], rule?: string): Symptom => ({

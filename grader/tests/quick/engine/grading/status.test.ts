@@ -2,13 +2,16 @@ import { expect, test } from 'vitest';
 import { parseTimes } from '../../../../tools/bench/grades/course-copy.ts';
 import { readArgs } from '../../../../cli/args/args.ts';
 import { findReportTopic } from '../../../../cli/commands/hint/hint-topic.ts';
-import { listStepsToRecord } from '../../../../engine/grading/history-updates.ts';
+import { listStepsToRecord } from '../../../../practice/progress/history-updates.ts';
 import { quoteDashes } from '../../../../formats/text/terminal-style.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
-import type { GradeReport } from '../../../../engine/saved/grade-reports.ts';
-import { countLatestPoints, type LatestResult } from '../../../../engine/saved/scenario-record.ts';
-import type { GradedScenario } from '../../../../engine/grading/score.ts';
-import type { SuiteEntry } from '../../../../engine/suites/suite.ts';
+import type { GradeReport } from '../../../../practice/saved/grade-reports.ts';
+import {
+  countLatestPoints,
+  type LatestResult,
+} from '../../../../practice/saved/scenario-record.ts';
+import type { GradedScenario } from '../../../../engine/parent/score/score.ts';
+import type { SuiteEntry } from '../../../../engine/parent/scenarios/suite.ts';
 import type { Part } from '../../../../labs/index.ts';
 
 const lab = findLab('lab1');

@@ -8,7 +8,7 @@ import {
   findPackageProblem,
   hashArchive,
   INSTALLED_LIST,
-} from '../../../../engine/install/find-package-problem.mjs';
+} from '../../../../course/install/find-package-problem.mjs';
 import { linkFolder } from '../../../support/link-folder.ts';
 import { createTestFolder, writeFiles } from '../../../support/temp-folder.ts';
 

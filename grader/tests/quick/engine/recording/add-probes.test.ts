@@ -1,9 +1,9 @@
 import type { SourceMapSegment } from '@jridgewell/trace-mapping';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { addProbes } from '../../../../engine/recording/add-probes.ts';
-import { codeProbes } from '../../../../engine/recording/code-probes.ts';
-import { isCopyOf, previewValue } from '../../../../engine/recording/preview-value.ts';
+import { addProbes } from '../../../../engine/host/probes/add-probes.ts';
+import { codeProbes } from '../../../../engine/host/probes/code-probes.ts';
+import { isCopyOf, previewValue } from '../../../../engine/host/probes/preview-value.ts';
 
 /** Instruments `code` as if it were a single student file. */
 const probe = (code: string) =>

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { addProbes } from '../../../../engine/recording/add-probes.ts';
-import { findChangedFunction } from '../../../../engine/recording/changed-function.ts';
-import { CodeChanges } from '../../../../engine/recording/code-changes.ts';
+import { addProbes } from '../../../../engine/host/probes/add-probes.ts';
+import { findChangedFunction } from '../../../../engine/parent/evidence/changed-function.ts';
+import { CodeChanges } from '../../../../engine/parent/evidence/code-changes.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
 
 const VOTE = `function vote ( term , peer ) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { findLastPass } from '../../../../engine/grading/last-pass.ts';
-import { fingerprintCode } from '../../../../engine/programs/fingerprint-code.ts';
-import { CodeChanges } from '../../../../engine/recording/code-changes.ts';
+import { findLastPass } from '../../../../practice/progress/last-pass.ts';
+import { fingerprintCode } from '../../../../practice/progress/fingerprint-code.ts';
+import { CodeChanges } from '../../../../engine/parent/evidence/code-changes.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
 
 const DEBUG = `export function debug(topic: string, text: string): void {

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
-import { generateExcerpts, selectReportCode } from '../../../../engine/recording/code-excerpts.ts';
-import type { Recording, Turn } from '../../../../engine/recording/recording.ts';
+import {
+  generateExcerpts,
+  selectReportCode,
+} from '../../../../engine/parent/evidence/code-excerpts.ts';
+import type { Recording, Turn } from '../../../../engine/protocol/recording.ts';
 
 type Step = Partial<Turn> & { readonly node: string; readonly name: string };
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Plain } from '#harness';
-import { FailedCalls } from '../../../../engine/recording/failed-calls.ts';
+import { FailedCalls } from '../../../../engine/host/probes/failed-calls.ts';
 import { stallLines } from '../../../../formats/text/stall-lines.ts';
 import { createStyle } from '../../../../formats/text/terminal-style.ts';
 import { loadKit } from '../../../../labs/run-scenario.ts';

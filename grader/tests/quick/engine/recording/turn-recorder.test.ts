@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { World, type BootNode } from '#harness';
-import { addProbes } from '../../../../engine/recording/add-probes.ts';
-import { codeProbes, listenToProbes } from '../../../../engine/recording/code-probes.ts';
-import { listFunctionRuns } from '../../../../engine/recording/function-runs.ts';
-import { formatValues, listFunctions } from '../../../../engine/recording/turn-listing.ts';
-import { TurnRecorder } from '../../../../engine/recording/turn-recorder.ts';
+import { addProbes } from '../../../../engine/host/probes/add-probes.ts';
+import { codeProbes, listenToProbes } from '../../../../engine/host/probes/code-probes.ts';
+import { listFunctionRuns } from '../../../../engine/parent/evidence/function-runs.ts';
+import { formatValues, listFunctions } from '../../../../engine/parent/evidence/turn-listing.ts';
+import { TurnRecorder } from '../../../../engine/host/probes/turn-recorder.ts';
 
 const ignore = (): void => {};
 const watchdog = { runBegins: ignore, nameNode: ignore, enterNode: ignore, leaveNode: ignore };

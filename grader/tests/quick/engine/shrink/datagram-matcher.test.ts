@@ -8,8 +8,8 @@ import {
   type MatchDatagram,
   type Script,
 } from '#harness';
-import { DatagramMatcher } from '../../../../engine/shrink/datagram-matcher.ts';
-import { removePieces, splitIntoPieces } from '../../../../engine/shrink/script-pieces.ts';
+import { DatagramMatcher } from '../../../../engine/host/shrink/datagram-matcher.ts';
+import { removePieces, splitIntoPieces } from '../../../../engine/run/script-pieces.ts';
 import { Story } from '../../../../kit/story.ts';
 import { bootNode, TestRun } from '../../../support/harness/worlds.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ddmin } from '../../../../engine/shrink/ddmin.ts';
+import { ddmin } from '../../../../engine/host/shrink/ddmin.ts';
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { ShrinkTask } from '../../../../engine/host/protocol.ts';
+import type { ShrinkTask } from '../../../../engine/protocol/messages.ts';
 import { findLab, loadKit } from '../../../../labs/run-scenario.ts';
-import type { GradedScenario } from '../../../../engine/grading/score.ts';
-import { shrinkFailures } from '../../../../engine/shrink/shrink-failures.ts';
-import { readSuite } from '../../../../engine/suites/suite.ts';
-import type { TaskOutcome } from '../../../../engine/host/task-outcome.ts';
+import type { GradedScenario } from '../../../../engine/parent/score/score.ts';
+import { shrinkFailures } from '../../../../engine/parent/explain/shrink-failures.ts';
+import { readSuite } from '../../../../engine/parent/scenarios/suite.ts';
+import type { TaskOutcome } from '../../../../engine/protocol/task-outcome.ts';
 
 const IDS = ['1a-first-call', '1a-herd', '1b-ghost'];
 const violation = { rule: 'at-most-once', text: '', node: '', at: 1, proof: [] };

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
-import { describeFirstDifference } from '../../../../engine/suites/runtime/first-difference.ts';
+import { describeFirstDifference } from '../../../../engine/host/assertions/first-difference.ts';
 
 const long = 'a'.repeat(99);
 

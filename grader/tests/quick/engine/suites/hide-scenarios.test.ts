@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Grade } from '../../../../engine/grading/grade-result.ts';
-import { judgeScenario } from '../../../../engine/grading/score.ts';
-import { hideScenarios } from '../../../../engine/suites/hide-scenarios.ts';
+import type { Grade } from '../../../../engine/parent/score/grade-result.ts';
+import { judgeScenario } from '../../../../engine/parent/score/score.ts';
+import { hideScenarios } from '../../../../engine/parent/score/hide-scenarios.ts';
 import { lab7 } from '../../../../labs/lab7-project/lab.ts';
 import { defineWorld } from '../../../../labs/lab7-project/story/index.ts';
 

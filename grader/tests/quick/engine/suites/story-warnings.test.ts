@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { judgeScenario } from '../../../../engine/grading/score.ts';
-import { solutionEntry } from '../../../../engine/paths.ts';
-import { openSubmission } from '../../../../engine/programs/submission.ts';
-import { addSuiteMistakes } from '../../../../engine/suites/suite-mistakes.ts';
+import { judgeScenario } from '../../../../engine/parent/score/score.ts';
+import { solutionEntry } from '../../../../course/paths.ts';
+import { openSubmission } from '../../../../engine/parent/submission/submission.ts';
+import { addSuiteMistakes } from '../../../../suites/suite-mistakes.ts';
 import { findLab, loadKit, runScenario } from '../../../../labs/run-scenario.ts';
 import { createHostInProcess } from '../../../support/host-in-process.ts';
 

@@ -1,10 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import type { GradedScenario } from '../../../../engine/grading/score.ts';
-import { SUBMISSION_FILE } from '../../../../engine/loader/evaluate.ts';
-import type { CustomSuite } from '../../../../engine/suites/load-suite.ts';
-import { locateSuiteError } from '../../../../engine/suites/suite-mistakes.ts';
+import type { GradedScenario } from '../../../../engine/parent/score/score.ts';
+import { SUBMISSION_FILE } from '../../../../engine/language/evaluate.ts';
+import type { CustomSuite } from '../../../../suites/load-suite.ts';
+import { locateSuiteError } from '../../../../suites/suite-mistakes.ts';
 import { createSharedFolder } from '../../../support/temp-folder.ts';
 
 const folder = createSharedFolder('suite-');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { solutionEntry } from '../../../../engine/paths.ts';
-import { openSubmission } from '../../../../engine/programs/submission.ts';
-import { NameWatcher } from '../../../../engine/suites/unmatched-names.ts';
+import { solutionEntry } from '../../../../course/paths.ts';
+import { openSubmission } from '../../../../engine/parent/submission/submission.ts';
+import { NameWatcher } from '../../../../suites/unmatched-names.ts';
 import { findLab, loadKit } from '../../../../labs/run-scenario.ts';
 import { createHostInProcess } from '../../../support/host-in-process.ts';
 

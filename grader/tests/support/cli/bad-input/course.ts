@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { ROOT } from '../../../../engine/paths.ts';
+import { ROOT } from '../../../../course/paths.ts';
 import { linkPackages } from '../../link-packages.ts';
 import { skipTypeCheck, useOneHost, WITHOUT_CERTIFICATES } from '../../quick-start.ts';
 import { createSharedFolder } from '../../temp-folder.ts';
@@ -60,13 +60,21 @@ export class Course {
   shorten(): this {
     this.change('grader/labs/lab1-rpc/lab.ts', /seeds: .*/, 'seeds: { story: 1, swarm: 4 },');
     this.change('labs/harness/world/world-core.ts', '2_000_000', '100_000');
-    this.change('grader/engine/host/watchdog.ts', '> memoryMib * 2 ** 20', '> 640 * 2 ** 20');
+    this.change(
+      'grader/engine/host/sandbox/watchdog.ts',
+      '> memoryMib * 2 ** 20',
+      '> 640 * 2 ** 20',
+    );
     return this;
   }
 
   /** Detects hangs sooner. Don't use it with slow code, which may time out on a busy machine. */
   shortenTimeout(): this {
-    this.change('grader/engine/host/limits.ts', 'HANG_TIMEOUT_MS = 5000', 'HANG_TIMEOUT_MS = 2000');
+    this.change(
+      'grader/engine/protocol/limits.ts',
+      'HANG_TIMEOUT_MS = 5000',
+      'HANG_TIMEOUT_MS = 2000',
+    );
     return this;
   }
 

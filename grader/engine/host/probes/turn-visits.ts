@@ -1,0 +1,89 @@
+/** Collects the probes that ran in one *turn* (one node's handling of one event), call by call. */
+import { groupBy } from '../../../util/group-by.ts';
+import type { Call } from './code-probes.ts';
+import { encodeBranch, OTHER_CALLS, type SiteVisit, MAX_VALUES } from '../../protocol/recording.ts';
+
+/** A site's first 8 executions in a call are inspected, and up to 3 of their values are kept. */
+const MAX_PREVIEWS = 8;
+/** Only this many calls of a function are inspected in one turn. */
+const MAX_CALLS = 32;
+
+type Visit = { -readonly [K in keyof SiteVisit]: SiteVisit[K] } & { values: string[] };
+
+export class TurnVisits {
+  /** In order of first execution. */
+  #visits: Visit[] = [];
+  readonly #byCall = new Map<number, Map<number, Visit>>();
+  /** The inspected calls of each function, and the call of each function that ran last. */
+  readonly #inspected = new Map<number, Set<number>>();
+  readonly #latest = new Map<number, number>();
+
+  get all(): readonly Visit[] {
+    return this.#visits;
+  }
+
+  get latestCalls(): number[] {
+    return [...this.#latest.values()];
+  }
+
+  #admit(call: Call | undefined): number {
+    if (!call) return OTHER_CALLS;
+    const inspected = this.#inspected.get(call.funcIndex) ?? new Set();
+    this.#inspected.set(call.funcIndex, inspected);
+    if (inspected.size < MAX_CALLS) inspected.add(call.id);
+    const id = inspected.has(call.id) ? call.id : OTHER_CALLS;
+    this.#latest.set(call.funcIndex, id);
+    return id;
+  }
+
+  #find(call: number, site: number): Visit {
+    const sites = this.#byCall.get(call) ?? new Map<number, Visit>();
+    this.#byCall.set(call, sites);
+    let visit = sites.get(site);
+    if (!visit) {
+      sites.set(site, (visit = { site, call, count: 0, values: [], outcomes: 0 }));
+      this.#visits.push(visit);
+    }
+    return visit;
+  }
+
+  /** Counts an execution of a site. `preview` formats its values, if it has any. */
+  add(call: Call | undefined, site: number, preview?: () => string, outcome?: boolean): Visit {
+    const visit = this.#find(this.#admit(call), site);
+    visit.count++;
+    // Bit flags: 1 if the condition was ever true, 2 if it was ever false.
+    const outcomes = visit.outcomes | (outcome === undefined ? 0 : outcome ? 1 : 2);
+    const hasRoom = visit.count <= MAX_PREVIEWS && visit.values.length < MAX_VALUES;
+    // Always record the values when a condition has a new outcome, as on a loop's last iteration.
+    if (preview && visit.call !== OTHER_CALLS && (hasRoom || outcomes !== visit.outcomes)) {
+      const text = preview();
+      if (visit.values.at(-1) !== text) visit.values.push(text);
+    }
+    visit.outcomes = outcomes;
+    return visit;
+  }
+
+  /**
+   * Keeps each function's first few calls, those that took a new path, and the `wanted` ones. The
+   * rest are only counted, which keeps recordings small.
+   */
+  compact(wanted: ReadonlySet<number>): void {
+    const dropped = new Set<number>();
+    for (const calls of this.#inspected.values()) {
+      if (calls.size <= MAX_VALUES) continue;
+      const listPath = (call: number): string =>
+        [...(this.#byCall.get(call)?.values() ?? [])].map(encodeBranch).join();
+      const first = [...calls].slice(0, MAX_VALUES);
+      for (const [, ...repeats] of groupBy([...calls], listPath).values())
+        for (const call of repeats)
+          if (!wanted.has(call) && !first.includes(call)) dropped.add(call);
+    }
+    if (dropped.size === 0) return;
+    for (const { site, count, outcomes } of this.#visits.filter(({ call }) => dropped.has(call))) {
+      const others = this.#find(OTHER_CALLS, site);
+      others.count += count;
+      others.outcomes |= outcomes;
+    }
+    this.#visits = this.#visits.filter(({ call }) => !dropped.has(call));
+  }
+}

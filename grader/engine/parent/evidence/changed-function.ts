@@ -1,0 +1,76 @@
+/**
+ * Selects the changed function that a practice run's report shows. A line is new if it was written
+ * since the failing step last passed or, if it never has, since the student reached that step.
+ * Being new doesn't make a function the cause.
+ */
+import { groupBy } from '../../../util/group-by.ts';
+import type { ChangedLines, CodeChanges } from './code-changes.ts';
+import { listFunctionRuns, type CallRun, type FunctionRun } from './function-runs.ts';
+import type { Recording, Turn } from '../../protocol/recording.ts';
+
+/** `main` has only the call to show. */
+type ChangedFunction = { readonly turn: Turn; readonly main: FunctionRun };
+
+type ChangedCall = {
+  readonly turn: Turn;
+  readonly run: FunctionRun;
+  readonly call: CallRun;
+  readonly changed: ChangedLines;
+};
+
+/** A line next to a change counts for so little that it only breaks ties. */
+const ADJACENT_WEIGHT = 0.001;
+
+/** Counts the new lines that some calls of one function ran. A wrapped statement counts once. */
+function countNewLines(calls: readonly ChangedCall[]): number {
+  const count = (kind: keyof ChangedLines): number =>
+    new Set(
+      calls
+        .flatMap(({ call, changed }) => call.lines.filter(({ line }) => changed[kind].has(line)))
+        .map(({ line, statementLine }) => statementLine ?? line),
+    ).size;
+  return count('added') + ADJACENT_WEIGHT * count('adjacent');
+}
+
+/** Returns the first of the items with the highest positive score. */
+const findBest = <T>(items: readonly T[], computeScore: (item: T) => number): T | undefined =>
+  items
+    .map((item) => ({ item, score: computeScore(item) }))
+    .filter(({ score }) => score > 0)
+    .toSorted((a, b) => b.score - a.score)[0]?.item;
+
+function markNewLines({ turn, run, call, changed }: ChangedCall): ChangedFunction {
+  // A line that was moved or shortened is only `adjacent`, like the neighbors of a deleted one.
+  const hasAdded = call.lines.some(({ line }) => changed.added.has(line));
+  const edited = hasAdded ? changed.added : changed.adjacent;
+  const lines = call.lines.map((ran) => ({ ...ran, isNew: edited.has(ran.line) }));
+  return { turn, main: { ...run, calls: [{ ...call, lines }] } };
+}
+
+/**
+ * Finds the function with the most new lines that ran, and the call that ran most of them.
+ * @param turns the recording's turns, most relevant first, which decides any ties
+ * @param shown the functions that the report already shows, which are the last choice
+ */
+export function findChangedFunction(
+  recording: Recording,
+  turns: readonly Turn[],
+  changes: CodeChanges,
+  shown: readonly FunctionRun[],
+): ChangedFunction | undefined {
+  const changedLines = recording.functions.map((func) => changes.findChangedLines(func));
+  const calls = turns.flatMap((turn) =>
+    listFunctionRuns(recording, turn).flatMap((run): ChangedCall[] => {
+      const changed = changedLines[run.funcIndex];
+      return changed ? run.calls.map((call) => ({ turn, run, call, changed })) : [];
+    }),
+  );
+
+  const byFunction = [...groupBy(calls, ({ run }) => run.funcIndex).values()];
+  const others = byFunction.filter(([{ run }]) =>
+    shown.every(({ funcIndex }) => funcIndex !== run.funcIndex),
+  );
+  const chosen = findBest(others, countNewLines) ?? findBest(byFunction, countNewLines);
+  const best = findBest(chosen ?? [], (call) => countNewLines([call]));
+  return best && markNewLines(best);
+}

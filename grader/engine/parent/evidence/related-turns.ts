@@ -1,0 +1,129 @@
+/** Finds the turns that led to a violation. A *turn* is one node's handling of one event. */
+import { findEvidenceTurns, type ViolationEvidence } from './evidence.ts';
+import {
+  encodeBranch,
+  type FailedCall,
+  type Recording,
+  type Turn,
+} from '../../protocol/recording.ts';
+import { findStalledTurns, isStall } from './stalled-turns.ts';
+
+/**
+ * How a turn relates to a violation:
+ * - `cited`: handled or caused the violation, or an event that the violation cites.
+ * - `latest`: is work that a stalled node was still doing, or else the last that it did.
+ * - `refuser`: sent the last of many refusals during a stall.
+ * - `sender`: sent the message that a related turn handled.
+ * - `resumed`: reached the `await` from which a related turn continues.
+ * - `other`: is a more distant cause, or just ran earlier.
+ */
+export type Relation = 'cited' | 'latest' | 'refuser' | 'resumed' | 'sender' | 'other';
+
+const MAX_CAUSES = 30;
+const MAX_CONTEXT_TURNS = 6;
+
+/** Follows messages and `await`s backwards, nearest first. */
+function listCauses({ turns }: Recording, effects: readonly Turn[]): Turn[] {
+  const found = new Set(effects);
+  for (const { sender = -1, resumes = [] } of found)
+    for (const index of [...resumes, sender])
+      if (turns[index] && found.size < MAX_CAUSES) found.add(turns[index]);
+  return [...found];
+}
+
+const hasEffect =
+  (type: string) =>
+  ({ effects }: Turn): boolean =>
+    effects.some((effect) => effect.type === type);
+
+const MIN_REFUSALS = 3;
+
+/** Returns a stall's most telling refusal: an unusual one, or the most frequent. */
+export function findRepeatedRefusal(
+  { failedCalls = [] }: Recording,
+  { proof }: ViolationEvidence,
+): FailedCall['reply'] {
+  const isRoutine = ({ reply }: FailedCall): number => Number(reply?.isRoutine);
+  return failedCalls
+    .filter(({ reply, count, at }) => reply && count >= MIN_REFUSALS && at >= (proof[0]?.at ?? 0))
+    .toSorted((a, b) => isRoutine(a) - isRoutine(b) || b.count - a.count)[0]?.reply;
+}
+
+/** Lists the turns behind a violation and the events that it cites, latest first. */
+function listCitedTurns(recording: Recording, violation: ViolationEvidence): Turn[] {
+  // Several turns can have the same timestamp, so match by event ID when the proof has an ID.
+  const isNamed = violation.proof.some(
+    ({ node, at, event }) => event && node === violation.node && at === violation.at,
+  );
+  const named = isNamed ? findEvidenceTurns(recording, { ...violation, node: '' }) : [];
+  return (named.length > 0 ? named : findEvidenceTurns(recording, violation)).toReversed();
+}
+
+/**
+ * Sorts all turns by relevance. The turns that the violation cites come first, followed by their
+ * causes. Among the cited turns, an exception has priority, then events marked `isFocus`, then the
+ * blamed node. The turn that sent a result comes before the one that returned it.
+ */
+export function relateTurns(
+  recording: Recording,
+  violation: ViolationEvidence,
+): Map<Turn, Relation> {
+  const related = new Map<Turn, Relation>();
+  const add = (relation: Relation, turns: readonly Turn[]): void => {
+    for (const turn of turns) if (!related.has(turn)) related.set(turn, relation);
+  };
+  const isBlamed = ({ node }: Turn): boolean => node === violation.node;
+  const findSender = ({ sender = -1 }: Turn): Turn | [] => recording.turns[sender] ?? [];
+  const all = recording.turns.toReversed();
+  const findCited = (proof: ViolationEvidence['proof']): Turn[] =>
+    findEvidenceTurns(recording, { ...violation, node: '', proof });
+
+  // The proof may cite another turn at the same instant, such as a restart.
+  add('cited', all.filter(hasEffect('bug')));
+  add('cited', findCited(violation.proof.filter(({ isFocus }) => isFocus)));
+
+  const hasStalled = isStall(recording, violation);
+  if (hasStalled) {
+    const refusal = findRepeatedRefusal(recording, violation);
+    const refuser = all.filter(({ effects }) =>
+      effects.some(({ event }) => event === refusal?.event),
+    );
+    // A routine refusal is more likely to be mishandled than wrong, so the stalled node goes first.
+    if (!refusal?.isRoutine) add('refuser', refuser);
+    add('latest', findStalledTurns(recording, violation));
+    add('refuser', refuser);
+  }
+
+  // In a stall, a row without an event only gives context, such as a healthy node's last work.
+  const cited = hasStalled
+    ? findCited(violation.proof.filter(({ event }) => event)).toReversed()
+    : listCitedTurns(recording, violation);
+  const blamedFirst = [...cited.filter(isBlamed), ...cited];
+  // A client usually just passes on the result that a reply contained.
+  if (!hasStalled)
+    add('sender', blamedFirst.slice(0, 1).filter(hasEffect('return')).flatMap(findSender));
+  add('cited', blamedFirst);
+
+  const resumed = [...related.keys()].flatMap(({ resumes = [] }) => resumes);
+  add(
+    'resumed',
+    resumed.flatMap((index) => recording.turns[index] ?? []),
+  );
+  add('sender', [...related.keys()].flatMap(findSender));
+  const causes = listCauses(recording, [...related.keys()]);
+  add('other', [...causes.filter(isBlamed), ...all.filter(isBlamed), ...causes, ...all]);
+  return related;
+}
+
+/** Returns a few related turns that cover branches the cited turns didn't take, in run order. */
+export function findContextTurns(recording: Recording, violation: ViolationEvidence): Turn[] {
+  const listBranches = ({ visits }: Turn): number[] => visits.map(encodeBranch);
+  const seen = new Set(findEvidenceTurns(recording, violation).flatMap(listBranches));
+  const context = new Set<Turn>();
+  for (const turn of relateTurns(recording, violation).keys()) {
+    const { size } = seen;
+    for (const branch of listBranches(turn)) seen.add(branch);
+    if (seen.size > size && context.size < MAX_CONTEXT_TURNS) context.add(turn);
+  }
+  return recording.turns.filter((turn) => context.has(turn));
+}

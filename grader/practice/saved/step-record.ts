@@ -1,0 +1,41 @@
+/** Records each step's status, so that a later regression doesn't erase the student's progress. */
+import { addToRecord, readRecord } from './record-file.ts';
+import type { StepProgress } from '../../engine/parent/score/score.ts';
+import { findNewStepState } from '../progress/history-updates.ts';
+
+/** The steps that were complete at some point, and whether they still are. */
+export type StepRecord = ReadonlyMap<string, 'complete' | 'broken'>;
+
+/** One line per change, such as `lab1 A2 complete`. */
+const RECORD = 'steps.txt';
+
+export function readStepRecord(lab: string): StepRecord {
+  const record = new Map<string, 'complete' | 'broken'>();
+  for (const line of readRecord(RECORD, /^\S+ \S+ (complete|broken|unwritten)$/)) {
+    const [labId, step = '', state] = line.split(' ');
+    if (labId !== lab) continue;
+    if (state === 'complete' || state === 'broken') record.set(step, state);
+    else record.delete(step);
+  }
+  return record;
+}
+
+export function recordSteps(lab: string, steps: readonly StepProgress[]): void {
+  const record = readStepRecord(lab);
+  const lines = steps.flatMap((progress) => {
+    const state = findNewStepState(record, progress);
+    return state ? [`${lab} ${progress.step} ${state}`] : [];
+  });
+  addToRecord(RECORD, lines);
+}
+
+/** Sets the states of some steps without grading them. A step without a state is unwritten. */
+export function saveStepStates(
+  lab: string,
+  states: ReadonlyMap<string, 'complete' | 'broken' | undefined>,
+): void {
+  const record = readStepRecord(lab);
+  const changed = [...states].filter(([step, state]) => record.get(step) !== state);
+  const lines = changed.map(([step, state = 'unwritten']) => `${lab} ${step} ${state}`);
+  addToRecord(RECORD, lines);
+}
