@@ -10,8 +10,7 @@ import { ROOT } from './paths.ts';
 import { listWrittenNames } from '../util/list-folder.mjs';
 import { isCode } from './locate-file.ts';
 
-const TOOL_FOLDER =
-  /^(grader\/(class|cli|cluster|engine|course|like-node|practice|programs|suites|util|formats|kit|publish|site|tools|viewer)|labs\/harness)\//;
+const TOOL_FOLDER = /^(grader\/(?!labs\/|tests\/)[^/]+|labs\/harness)\//;
 
 /** Whether a file is part of the grader or the simulator, as opposed to a lab. */
 export const isToolCode = (file: string): boolean =>

@@ -4,7 +4,7 @@ import { readCostPlot, renderCostPlot } from './cost-plot.ts';
 import { readSource, type Chapter, type SitePage } from './course.ts';
 import { html, type Html } from './html.ts';
 import { pointsOf, type LabProgress, type Progress } from './progress.ts';
-import { STEP_STYLES } from './editor/text/step-styles.ts';
+import { STEP_STYLES } from './page/step-styles.ts';
 import { findLabPage, findStepUrl } from './step-url.ts';
 
 /** Renders a part's steps. Each step's status is conveyed by its border, color and text. */

@@ -1,7 +1,7 @@
 /** A run applies only its own columns' decisions, so it reminds the instructor about the others. */
 import type { Decisions } from '../people/decisions.ts';
 import { appliesTo, type TableColumn } from '../term/find-overrides.ts';
-import { digestOf } from '../term/ledger.ts';
+import { digestOf } from '../ledger/ledger.ts';
 import type { GradingSession } from '../term/grading-session.ts';
 import { relativeToTable } from '../tables/class-files.ts';
 

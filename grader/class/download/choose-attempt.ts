@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { listLabFiles } from '../../engine/parent/submission/dependency-labs.ts';
 import type { Lab } from '../../labs/index.ts';
-import { digestProgram, isOnlyInLedger } from '../term/merge-attempts.ts';
+import { digestProgram, isOnlyInLedger } from './merge-attempts.ts';
 import { toInstant, type Moment } from './parse-time.ts';
 import type { Attempt } from './read-download.ts';
 import { quote } from '../submission/items.ts';

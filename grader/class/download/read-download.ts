@@ -34,7 +34,7 @@ import {
 } from '../submission/limits.ts';
 import { asSubmission, readLabs, type SubmittedLabs } from '../submission/read-labs.ts';
 import { UploadBudget } from '../submission/upload-budget.ts';
-import type { AttemptHistory } from '../term/ledger.ts';
+import type { AttemptHistory } from '../ledger/ledger.ts';
 
 /** A submission that has been selected for grading. */
 export type ClassSubmission = {

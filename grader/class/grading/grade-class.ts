@@ -4,7 +4,7 @@ import {
   type GradeJob,
   type GradeSettings,
   type JobResult,
-} from './grade-job.ts';
+} from '../job/grade-job.ts';
 import type { GradeTarget } from '../../kit/manifest.ts';
 import type { Journal } from './journal.ts';
 import type { ClassSubmission } from '../download/read-download.ts';

@@ -13,7 +13,7 @@ import { readSuite } from '../../engine/parent/scenarios/suite.ts';
 import { LABS } from '../../labs/index.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { listCourseFiles, readCourseVersion } from './course-version.ts';
-import { FileGuard, hashFile } from './file-guard.ts';
+import { FileGuard, hashFile } from '../job/file-guard.ts';
 
 export type GradingInputs = {
   /** The course's version hash. It's valid for any result computed inside `guard.run`. */

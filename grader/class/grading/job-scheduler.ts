@@ -4,9 +4,7 @@ import {
   readMachine,
 } from '../../engine/parent/pool/default-jobs.ts';
 import { findMemoryLimit } from '../../engine/parent/pool/memory-limit.ts';
-
-/** How many hosts (sandboxed processes) a submission may use while it shares the machine. */
-export type HostShare = { hosts: number; onChange?: (hosts: number) => void };
+import type { HostShare } from '../job/grade-job.ts';
 
 /** How long a core must be idle before it's reassigned. Starting a host takes about a second. */
 const REASSIGN_AFTER_MS = 2000;

@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { UsageError } from '../../util/usage-error.ts';
-import { isSuspectZero, JobResult } from './grade-job.ts';
+import { isSuspectZero, JobResult } from '../job/grade-job.ts';
 
 const JournalLine = z.strictObject({
   student: z.string(),

@@ -2,9 +2,9 @@ import { runConcurrently } from '../../util/run-concurrently.ts';
 import { describeWriteError } from '../../util/write-errors.ts';
 import type { CustomSuite } from '../../suites/load-suite.ts';
 import type { ClassTask, RunTasks } from './grade-class.ts';
-import { gradeJob, type JobResult } from './grade-job.ts';
+import { gradeJob, type JobResult, type HostShare } from '../job/grade-job.ts';
 import { CHANGED_AT_STARTUP, loadGradingInputs, type GradingInputs } from './grading-inputs.ts';
-import { JobScheduler, type HostShare } from './job-scheduler.ts';
+import { JobScheduler } from './job-scheduler.ts';
 
 const toError = (error: unknown): Error => new Error(describeWriteError(error));
 

@@ -5,8 +5,8 @@
  */
 import type { Sender } from '../download/platform-names.ts';
 import { LONG_NUMBER, type Match } from './match-plain-name.ts';
-import type { People } from './people.ts';
-import { splitPlainWords } from './spelling.ts';
+import type { People } from '../tables/people.ts';
+import { splitPlainWords } from '../tables/spelling.ts';
 
 const WORD = /[\p{L}\p{N}.+-]+@[\p{L}\p{N}.-]+|[\p{L}\p{M}\p{N}]+/gu;
 const GROUP = /\d|team|group|grup|groep|equip/;

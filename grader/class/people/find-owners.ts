@@ -3,9 +3,9 @@ import path from 'node:path';
 import { UsageError } from '../../util/usage-error.ts';
 import { matchStudents } from './match-students.ts';
 import type { Attempt } from '../download/read-download.ts';
-import { warnAboutRoundedIds, type Roster } from './roster.ts';
+import { warnAboutRoundedIds, type Roster } from '../tables/roster.ts';
 import { quote } from '../submission/items.ts';
-import { isOnlyInLedger, listEntries } from '../term/merge-attempts.ts';
+import { isOnlyInLedger, listEntries } from '../download/merge-attempts.ts';
 import {
   findDecidedStudents,
   findNamedStudents,
@@ -16,9 +16,9 @@ import {
 import type { Decision } from './decision.ts';
 import { createTeamFinder, findGroupLabel, type StudentKey } from './teams.ts';
 import type { Match } from './match-plain-name.ts';
-import { addTo, listRows, type People } from './people.ts';
-import { countKnownHeaders } from './roster-columns.ts';
-import { normalizeId } from './spelling.ts';
+import { addTo, listRows, type People } from '../tables/people.ts';
+import { countKnownHeaders } from '../tables/roster-columns.ts';
+import { normalizeId } from '../tables/spelling.ts';
 
 /** A student in the grade table, with their attempts. */
 export type Owner = {

@@ -7,8 +7,8 @@ import * as z from 'zod';
 import { UsageError } from '../../util/usage-error.ts';
 import { writeClassFile } from '../tables/class-files.ts';
 import type { Decision } from './decision.ts';
-import type { Roster } from './roster.ts';
-import { countConflicts, Person } from './same-person.ts';
+import type { Roster } from '../tables/roster.ts';
+import { countConflicts, Person } from '../tables/same-person.ts';
 
 const Pins = z.record(z.string(), Person);
 

@@ -1,8 +1,8 @@
 /** Matches a free-form file name, such as `ada_4711_lab3` or `lab1-ada`, to a student. */
 import { LABS } from '../../labs/index.ts';
 import { quote } from '../submission/items.ts';
-import { listRows, type IdHit, type People } from './people.ts';
-import { dropAccents, splitPlainWords } from './spelling.ts';
+import { listRows, type IdHit, type People } from '../tables/people.ts';
+import { dropAccents, splitPlainWords } from '../tables/spelling.ts';
 
 export type Match = {
   /** The words next to the ID that don't match the student's roster entry. */

@@ -9,8 +9,8 @@ import {
   matchGroup,
   type Match,
 } from './match-plain-name.ts';
-import { listRows, type NameHit, type People } from './people.ts';
-import { dropAccents, splitName, splitPlainWords } from './spelling.ts';
+import { listRows, type NameHit, type People } from '../tables/people.ts';
+import { dropAccents, splitName, splitPlainWords } from '../tables/spelling.ts';
 
 /** The rows that match a full name, split by whether its words are in the same order. */
 export type NamedRows = { readonly inOrder: number[]; readonly reordered: number[] };

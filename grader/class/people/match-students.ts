@@ -10,10 +10,10 @@ import {
   type Match,
 } from './match-plain-name.ts';
 import { findNamedRows, matchPlatformName, type NameOrder } from './match-platform-name.ts';
-import { addTo, listRows, People } from './people.ts';
-import { splitName, splitPlainWords } from './spelling.ts';
+import { addTo, listRows, People } from '../tables/people.ts';
+import { splitName, splitPlainWords } from '../tables/spelling.ts';
 import type { Attempt } from '../download/read-download.ts';
-import type { Roster } from './roster.ts';
+import type { Roster } from '../tables/roster.ts';
 
 /** The fields of an attempt that can identify its author. */
 export type AuthorDetails = Pick<Attempt, 'sender' | 'uploads' | 'folder' | 'name'>;

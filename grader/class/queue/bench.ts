@@ -6,7 +6,7 @@ import { ROOT, solutionFolder } from '../../course/paths.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { readCourseVersion } from '../grading/course-version.ts';
 import type { ClassTask } from '../grading/grade-class.ts';
-import { createJob, jobKey } from '../grading/grade-job.ts';
+import { createJob, jobKey } from '../job/grade-job.ts';
 import { hasQueuePackages } from './connect.ts';
 import { runOnQueue } from './run-on-queue.ts';
 import { findMissingPostgres, startPostgres } from './start-postgres.ts';

@@ -11,11 +11,11 @@ import {
   type Student,
   listQuestions,
 } from '../people/class-list.ts';
-import type { JobResult } from '../grading/grade-job.ts';
+import type { JobResult } from '../job/grade-job.ts';
 import type { GradeColumn } from '../grading/grade-class.ts';
 import { readNumber } from '../tables/cells.ts';
-import { noteManualGrade } from '../tables/grades-table.ts';
-import { formatMinutes, roundPoints, type Lateness } from '../term/lateness.ts';
+import { noteManualGrade } from '../term/grades-table.ts';
+import { formatMinutes, roundPoints, type Lateness } from '../download/lateness.ts';
 import type { StudentGrade } from '../term/compute-grades.ts';
 
 /** One student's grade in one column. */

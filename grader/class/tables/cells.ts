@@ -1,7 +1,7 @@
 /** Stores rows by column name, so that they stay valid when columns are added, removed or moved. */
 import * as z from 'zod';
 import { isFormula } from '../../formats/csv.ts';
-import type { Roster } from '../people/roster.ts';
+import type { Roster } from './roster.ts';
 
 /** A row's nonempty cells, by column key. */
 export const Cells = z.record(z.string(), z.string());

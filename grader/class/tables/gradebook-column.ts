@@ -2,7 +2,7 @@
 import { formatCell, isFormula } from '../../formats/csv.ts';
 import { UsageError } from '../../util/usage-error.ts';
 import type { CsvLine } from './csv.ts';
-import { isPointsPossible, type Roster } from '../people/roster.ts';
+import { isPointsPossible, type Roster } from './roster.ts';
 import { quote } from '../submission/items.ts';
 import { encodeText } from '../../util/decode-text.ts';
 

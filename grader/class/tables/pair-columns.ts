@@ -1,6 +1,6 @@
 /** Recognizes a gradebook's columns after their titles, settings or positions have changed. */
-import { addTo } from '../people/people.ts';
-import { isPointsPossible, type Roster } from '../people/roster.ts';
+import { addTo } from './people.ts';
+import { isPointsPossible, type Roster } from './roster.ts';
 import { listKeys, showKey } from './cells.ts';
 import { findTitle } from './gradebook-column.ts';
 

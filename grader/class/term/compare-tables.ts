@@ -3,16 +3,16 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { parsePlainName, parsePlatformName } from '../download/platform-names.ts';
 import type { Journal } from '../grading/journal.ts';
-import { addTo } from '../people/people.ts';
-import { pairPeople, type Person } from '../people/same-person.ts';
+import { addTo } from '../tables/people.ts';
+import { pairPeople, type Person } from '../tables/same-person.ts';
 import { stripArchiveExtension } from '../submission/archives.ts';
 import { readCell } from '../tables/cells.ts';
 import type { ClassFiles } from '../tables/class-files.ts';
 import { parseCsv } from '../tables/csv.ts';
-import type { ComparedGrade } from '../tables/diff.ts';
+import type { ComparedGrade } from './diff.ts';
 import { parseUploadName } from './import-old-table.ts';
-import { readLedger } from './ledger-file.ts';
-import type { Ledger } from './ledger.ts';
+import { readLedger } from '../ledger/ledger-file.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 import { wasOnRoster } from './link-records.ts';
 
 export type GradedStudent = {

@@ -1,7 +1,7 @@
 /** Measures how far a table is from the one that a ledger describes. */
 import { UsageError } from '../../util/usage-error.ts';
 import { isSameCell, readNumber, type Cells } from '../tables/cells.ts';
-import { digestOf, type Ledger, type StudentRecord } from './ledger.ts';
+import { digestOf, type Ledger, type StudentRecord } from '../ledger/ledger.ts';
 import { readEdits } from './read-edits.ts';
 
 export type Comparison = {

@@ -10,8 +10,8 @@ import { readNumber } from '../tables/cells.ts';
 import type { ClassFiles } from '../tables/class-files.ts';
 import { findBackupTable, hasSameFacts, listBackups, type BackupFiles } from './backups.ts';
 import { compareWithLedger, type Comparison } from './compare-with-ledger.ts';
-import { parseLedger, readBytes } from './ledger-file.ts';
-import { digestOf, type Ledger } from './ledger.ts';
+import { parseLedger, readBytes } from '../ledger/ledger-file.ts';
+import { digestOf, type Ledger } from '../ledger/ledger.ts';
 import { isMarkedCopy } from './mark-backups.ts';
 import { noteResavedTable, noteUncertainRestore } from './uncertain-restores.ts';
 

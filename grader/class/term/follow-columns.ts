@@ -1,10 +1,10 @@
 /** Keeps a column's saved state attached to it when its header changes in the gradebook. */
 import { UsageError } from '../../util/usage-error.ts';
-import type { Roster } from '../people/roster.ts';
+import type { Roster } from '../tables/roster.ts';
 import { quote } from '../submission/items.ts';
 import { listKeys, showKey } from '../tables/cells.ts';
 import { pairColumns, type ColumnPairs } from '../tables/pair-columns.ts';
-import type { Ledger, StudentRecord } from './ledger.ts';
+import type { Ledger, StudentRecord } from '../ledger/ledger.ts';
 
 /** Lists the keys of the gradebook columns that `--column` has filled, the most recent first. */
 export function listFilledKeys({ assignments = [], students, flags, layout }: Ledger): string[] {

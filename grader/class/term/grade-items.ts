@@ -15,7 +15,7 @@ import {
   type Ledger,
   type SavedAssignment,
   type SavedSuite,
-} from './ledger.ts';
+} from '../ledger/ledger.ts';
 import { hasOtherPoints } from './released-points.ts';
 
 /** The assignment behind one of the table's columns. */

@@ -6,15 +6,15 @@ import path from 'node:path';
 import { UsageError } from '../../util/usage-error.ts';
 import { parsePlainName, parsePlatformName, type ParsedName } from '../download/platform-names.ts';
 import type { Attempt } from '../download/read-download.ts';
-import { isSuspectZero } from '../grading/grade-job.ts';
+import { isSuspectZero } from '../job/grade-job.ts';
 import type { Journal, JournalLine } from '../grading/journal.ts';
 import type { Owner } from '../people/find-owners.ts';
-import { addTo } from '../people/people.ts';
+import { addTo } from '../tables/people.ts';
 import { readNumber } from '../tables/cells.ts';
 import { isPlaceholder } from '../tables/statuses.ts';
-import type { LedgerEntry, Ledger, StudentRecord } from './ledger.ts';
+import type { LedgerEntry, Ledger, StudentRecord } from '../ledger/ledger.ts';
 import type { Records } from './link-records.ts';
-import { listEntries, attemptFromEntry } from './merge-attempts.ts';
+import { listEntries, attemptFromEntry } from '../download/merge-attempts.ts';
 
 /** Parses a journal line's `student`, which is a submission's name without the file extension. */
 export function parseUploadName(journalName: string): ParsedName {

@@ -9,9 +9,9 @@ import {
   findOverrideTime,
   type TableColumn,
 } from './find-overrides.ts';
-import type { LatePolicy } from './ledger.ts';
+import type { LatePolicy } from '../ledger/ledger.ts';
 import type { Records } from './link-records.ts';
-import { isOnlyInLedger } from './merge-attempts.ts';
+import { isOnlyInLedger } from '../download/merge-attempts.ts';
 import type { GradingSession } from './grading-session.ts';
 
 const findScore = (journal: Journal, { name, history }: Attempt, column: GradeColumn) =>

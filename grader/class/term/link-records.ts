@@ -1,12 +1,12 @@
 /** Links each student to their saved record in the ledger, even if the roster has changed. */
 import type { Attempt } from '../download/read-download.ts';
 import type { MatchHistory, Owner, Owners } from '../people/find-owners.ts';
-import { pairPeople, type Person } from '../people/same-person.ts';
-import { normalizeId, splitName } from '../people/spelling.ts';
+import { pairPeople, type Person } from '../tables/same-person.ts';
+import { normalizeId, splitName } from '../tables/spelling.ts';
 import type { StudentKey } from '../people/teams.ts';
-import { findExtension } from './lateness.ts';
-import { addRecord, type Ledger, type RosterTimes, type StudentRecord } from './ledger.ts';
-import { isOnlyInLedger, listEntries } from './merge-attempts.ts';
+import { findExtension } from '../download/lateness.ts';
+import { addRecord, type Ledger, type RosterTimes, type StudentRecord } from '../ledger/ledger.ts';
+import { isOnlyInLedger, listEntries } from '../download/merge-attempts.ts';
 
 export type Records = Map<StudentKey, StudentRecord>;
 

@@ -1,6 +1,6 @@
 /** Finds outdated grades: scores that were computed before their column's tests changed. */
 import { isSameCell } from '../tables/cells.ts';
-import type { Ledger, LedgerEntry, SavedGrade, StudentRecord } from './ledger.ts';
+import type { Ledger, LedgerEntry, SavedGrade, StudentRecord } from '../ledger/ledger.ts';
 import { findManualGrade } from './manual-grades.ts';
 
 export type OutdatedGrade = {

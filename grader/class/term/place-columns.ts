@@ -1,5 +1,5 @@
 /** Attaches the ledger's state and each grade item's names to the columns of the current export. */
-import type { Roster } from '../people/roster.ts';
+import type { Roster } from '../tables/roster.ts';
 import { quote } from '../submission/items.ts';
 import { showKey, type Layout } from '../tables/cells.ts';
 import { findTitle } from '../tables/gradebook-column.ts';
@@ -7,7 +7,7 @@ import type { ColumnPairs } from '../tables/pair-columns.ts';
 import type { TableColumn } from './find-overrides.ts';
 import { addColumnNames, followColumns, listFilledKeys, locateColumns } from './follow-columns.ts';
 import type { GradeItem } from './grade-items.ts';
-import type { Ledger } from './ledger.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 import {
   listHiddenItems,
   moveGrades,

@@ -9,7 +9,7 @@ import {
   type LedgerEntry,
   type RemovedGrade,
   type StudentRecord,
-} from './ledger.ts';
+} from '../ledger/ledger.ts';
 
 /** Identifies an attempt in any ledger. After a restore, an entry's number may be reused. */
 const identifyAttempt = ({ lab, attempt, digest }: LedgerEntry): string =>

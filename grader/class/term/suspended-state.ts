@@ -2,7 +2,7 @@
  * Sets aside what the ledger knows about a student's cells while a different assignment uses their
  * column. Each value is saved under a *label*: the name of its owner, and the column's key.
  */
-import type { StudentRecord } from './ledger.ts';
+import type { StudentRecord } from '../ledger/ledger.ts';
 
 const CELL_FIELDS = ['rosterRow', 'overwritten', 'reportedConflicts'] as const;
 

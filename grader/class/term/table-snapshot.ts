@@ -1,6 +1,6 @@
 /** A copy of what the table held before a run, which the audit compares the result with. */
 import type { Cells } from '../tables/cells.ts';
-import type { Ledger, SavedAssignment, SavedGrade, StudentRecord } from './ledger.ts';
+import type { Ledger, SavedAssignment, SavedGrade, StudentRecord } from '../ledger/ledger.ts';
 import { listHiddenItems } from './move-grades.ts';
 
 export type RowSnapshot = Pick<StudentRecord, 'rosterRow' | 'manualEdits' | 'writtenScores'> & {

@@ -7,8 +7,8 @@ import { quote } from '../submission/items.ts';
 import { isSameCell, readNumber } from '../tables/cells.ts';
 import { isPlaceholder } from '../tables/statuses.ts';
 import type { BackupFiles } from './backups.ts';
-import { parseLedger, readBytes } from './ledger-file.ts';
-import { digestOf, type Ledger, type StudentRecord } from './ledger.ts';
+import { parseLedger, readBytes } from '../ledger/ledger-file.ts';
+import { digestOf, type Ledger, type StudentRecord } from '../ledger/ledger.ts';
 import { isMarkedCopy } from './mark-backups.ts';
 
 /** Identifies a student's cell by its value, and by the grades and remarks behind it. */

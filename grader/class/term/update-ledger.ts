@@ -3,13 +3,13 @@ import { UsageError } from '../../util/usage-error.ts';
 import type { Attempt } from '../download/read-download.ts';
 import { findNamedStudents } from '../people/decisions.ts';
 import { findOwners, type MatchHistory, type Owner, type Owners } from '../people/find-owners.ts';
-import { warnAboutRoundedIds, type Roster } from '../people/roster.ts';
+import { warnAboutRoundedIds, type Roster } from '../tables/roster.ts';
 import { quote } from '../submission/items.ts';
 import { readCells, showKey, type Layout } from '../tables/cells.ts';
 import { hasOwnDecisions, relativeToTable } from '../tables/class-files.ts';
 import { placeColumns, type PlacedColumns } from './place-columns.ts';
-import { createRosterTimesReader } from './lateness.ts';
-import type { Ledger } from './ledger.ts';
+import { createRosterTimesReader } from '../download/lateness.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 import {
   createDroppedFinder,
   linkOwners,
@@ -20,7 +20,7 @@ import {
   type Records,
 } from './link-records.ts';
 import { applyRosterRow } from './manual-grades.ts';
-import { isForGradeItems, mergeAttempts } from './merge-attempts.ts';
+import { isForGradeItems, mergeAttempts } from '../download/merge-attempts.ts';
 import type { GradingSession, SessionRequest } from './grading-session.ts';
 import type { Table } from './read-table.ts';
 

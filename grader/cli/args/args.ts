@@ -10,9 +10,9 @@ import {
   type CommandLine,
   type CommandName,
   type Flags,
-} from '../commands/declarations/index.ts';
+} from '../declarations/index.ts';
 import { findConflict } from './conflicts.ts';
-import type { CommandDeclaration } from './declare-command.ts';
+import type { CommandDeclaration } from '../declarations/declare-command.ts';
 import { didYouMean, findNearest } from './did-you-mean.ts';
 import { describeLostFlags } from './lost-flags.ts';
 

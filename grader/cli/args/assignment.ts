@@ -7,7 +7,7 @@ import { ROOT } from '../../course/paths.ts';
 import { loadSuite, type CustomSuite } from '../../suites/load-suite.ts';
 import type { GradeTarget } from '../../kit/manifest.ts';
 import { ASSIGNED_LABS, LABS, toAssignedLab, type Lab } from '../../labs/index.ts';
-import type { Flags } from '../commands/declarations/index.ts';
+import type { Flags } from '../declarations/index.ts';
 import { resolveTypedPath } from './typed-path.ts';
 
 type Settings = Pick<Flags<'grade'>, 'only' | 'seeds' | 'salt' | 'base'>;

@@ -1,4 +1,4 @@
-import type { CommandDeclaration, Conflict } from './declare-command.ts';
+import type { CommandDeclaration, Conflict } from '../declarations/declare-command.ts';
 
 function describeConflict(conflict: Conflict, typed: readonly string[]): string | undefined {
   if (!typed.includes(conflict.flag)) return undefined;

@@ -11,7 +11,7 @@ import { didYouMean } from '../args/did-you-mean.ts';
 import { VERDICT_EXPLANATIONS } from '../../formats/text/verdict-explanations.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
 import { createPrinter } from '../terminal/printer.ts';
-import type { CommandLine } from './declarations/index.ts';
+import type { CommandLine } from '../declarations/index.ts';
 
 /** Formats a rule's description, its source, and further reading. */
 function ruleLines(rule: Rule, lab: Lab, style: TerminalStyle): string[] {

@@ -21,7 +21,7 @@ import { suggestLikeNode } from '../args/like-node-entry.ts';
 import { findTypedEntry } from '../args/typed-entry.ts';
 import { requestedBase } from '../args/typed-path.ts';
 import { createPrinter } from '../terminal/printer.ts';
-import type { CommandLine } from './declarations/index.ts';
+import type { CommandLine } from '../declarations/index.ts';
 
 const formatCount = (count: number): string => count.toLocaleString('en');
 

@@ -21,7 +21,7 @@ import { readTarget } from '../args/targets.ts';
 import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/terminal-style.ts';
 import { createPrinter } from '../terminal/printer.ts';
 import { isPassed } from '../../engine/parent/score/part-state.ts';
-import type { CommandLine } from './declarations/index.ts';
+import type { CommandLine } from '../declarations/index.ts';
 
 /**
  * The most puzzles to offer for a lab or part. Each required part of Lab 3 offers this many,

@@ -17,7 +17,7 @@ import {
 } from '../workspace/plan-workspace.ts';
 import { RECORD_FILE } from '../workspace/record.ts';
 import { formatSuiteCommand } from '../workspace/suite-command.ts';
-import type { CommandLine } from './declarations/index.ts';
+import type { CommandLine } from '../declarations/index.ts';
 import { listWrittenNames } from '../../util/list-folder.mjs';
 import { finishWorkspace, isUnfinished, writeWorkspace } from '../workspace/write-workspace.ts';
 import { precheckSuite } from '../../suites/precheck-suite.ts';

@@ -14,7 +14,7 @@ import { listHistoryFiles, readHistoryFile } from '../../formats/histories/histo
 import { judgeHistory, type ReadingOptions } from '../../formats/histories/judge-history.ts';
 import { formatCount } from '../../formats/text/format-count.ts';
 import { resolveTypedPath } from '../args/typed-path.ts';
-import type { CommandLine, Flags } from './declarations/index.ts';
+import type { CommandLine, Flags } from '../declarations/index.ts';
 
 const VERDICTS: Readonly<Record<Verdict['status'], string>> = {
   yes: 'linearizable',

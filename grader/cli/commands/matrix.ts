@@ -19,10 +19,10 @@ import {
   WaitingGrader,
 } from '../../tools/matrix/waiting-mutants.ts';
 import { UsageError } from '../../util/usage-error.ts';
-import { formatProblem } from '../../tools/check/problem.ts';
+import { formatProblem } from '../../tools/problem.ts';
 import { LABS, scenarioIds, type Lab } from '../../labs/index.ts';
 import { compareWithDeclaration, runMutant, type MutantResult } from '../../programs/run-mutant.ts';
-import type { CommandLine, Flags } from './declarations/index.ts';
+import type { CommandLine, Flags } from '../declarations/index.ts';
 
 /** Groups the mutants by the first scenario that kills them. */
 export function firstKills(lab: Lab, all: readonly MutantResult[]): Map<string, string[]> {

@@ -14,7 +14,7 @@ import {
 } from '../../tools/vitest/select-tests.ts';
 import { readTestArguments } from '../args/test-arguments.mjs';
 import { runNodeScript, VITEST } from '../terminal/run-node-script.ts';
-import type { CommandLine } from './declarations/index.ts';
+import type { CommandLine } from '../declarations/index.ts';
 
 /** Every project in vitest.config.ts except the student's open tests. */
 export const COURSE_TESTS = '--project=!labs';

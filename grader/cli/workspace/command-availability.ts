@@ -10,7 +10,7 @@ import { HANDOUT } from '../../course/install/handout.ts';
 import { isInstalledCourse, RECORD_FILE } from '../../course/install/places.mjs';
 import { ROOT, WORKSPACE } from '../../course/paths.ts';
 import { LABS } from '../../labs/index.ts';
-import { type CommandName, COMMANDS } from '../commands/declarations/index.ts';
+import { type CommandName, COMMANDS } from '../declarations/index.ts';
 
 export const NO_SOLUTIONS =
   'Your instructor has left the solutions and debriefs out of this course.';

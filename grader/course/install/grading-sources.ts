@@ -1,14 +1,16 @@
 /** Says which files the course's version hash covers because of where they are. */
 
-/** The course folders whose contents can affect a score. */
+/** The course folders whose contents can affect a score. The hash also follows their imports. */
 export const GRADING_FOLDERS: readonly string[] = [
+  'grader/class/job',
   'grader/course',
   'grader/engine',
-  'grader/like-node',
-  'grader/suites',
-  'grader/util',
   'grader/kit',
   'grader/labs',
+  'grader/like-node',
+  'grader/programs',
+  'grader/suites',
+  'grader/util',
   'labs/harness',
   'solutions',
 ];

@@ -9,7 +9,7 @@ import {
   gradeBuildFailure,
   type Grade,
   type GradeOptions,
-  type CacheResults,
+  type OfficialOptions,
 } from './grade-submission.ts';
 import type { TaskRunner } from './pool/host-pool.ts';
 import { HostProgram } from './pool/host-program.ts';
@@ -22,9 +22,17 @@ import { readWithFallbacks } from './submission/read-with-fallbacks.ts';
 import type { Submission } from './submission/submission.ts';
 import { chooseScenarios, type SuiteEntry } from './scenarios/choose-scenarios.ts';
 import { scenarioFiles, readSuite } from './scenarios/suite.ts';
+import type { CacheResults } from './score/practice.ts';
 import type { Auditor } from './score/run-scenarios.ts';
 
-export { finishGrade, solutionEntry, studentEntry, type Grade, type GradeOptions };
+export {
+  finishGrade,
+  solutionEntry,
+  studentEntry,
+  type Grade,
+  type GradeOptions,
+  type OfficialOptions,
+};
 
 /**
  * A pool of sandboxed worker processes (*hosts*) that is set up to run one suite of scenarios.
@@ -82,9 +90,10 @@ export function readUnlessAborted(
 
 export async function openCache(
   workers: ProcessPool,
-  { cacheResults, isSkeleton }: GradeOptions,
+  { practice, isSkeleton }: GradeOptions,
   folder?: string,
 ): Promise<ReturnType<CacheResults> | undefined> {
+  const cacheResults = practice?.cacheResults;
   const hostId = cacheResults && !isSkeleton ? await workers.identifyHosts() : undefined;
   return hostId === undefined ? undefined : cacheResults?.(workers, hostId, folder);
 }
@@ -121,7 +130,8 @@ export async function* grade(
   try {
     const chosen = chooseScenarios(suite, target, options.only);
     // With cached results or unedited starter code, we may not need a worker at all.
-    if (!pool && !options.cacheResults && !options.isSkeleton) workers.startHosts(chosen.length);
+    if (!pool && !options.practice?.cacheResults && !options.isSkeleton)
+      workers.startHosts(chosen.length);
 
     const caching = openCache(workers, options);
     const submission = await readUnlessAborted(options, {

@@ -13,7 +13,7 @@ import { buildAnswerFiles, nameAnswer } from '../../programs/answers/find-answer
 import type { Lab } from '../../kit/manifest.ts';
 import type { SitePage } from '../course.ts';
 import { copyToken } from '../edit-tokens.ts';
-import type { AnswerPrograms, PackedProgram } from '../editor/editor-data.ts';
+import type { AnswerPrograms, PackedProgram } from './answer-programs.ts';
 import { highlightLines } from '../highlight-code.ts';
 import { html, type Html } from '../html.ts';
 import type { SiteLinks } from '../links.ts';

@@ -8,9 +8,9 @@ import {
   type GradingHistory,
   type LabStatus,
 } from '../../engine/parent/score/lab-status.ts';
-import { STEP_STYLES } from '../editor/text/step-styles.ts';
-import { toPassHashes, readHistory, toGradingHistory } from '../editor/work/history.ts';
-import { KEY_PREFIX } from '../editor/work/safe-storage.ts';
+import { STEP_STYLES } from './step-styles.ts';
+import { toPassHashes, readHistory, toGradingHistory } from '../storage/history.ts';
+import { KEY_PREFIX } from '../storage/safe-storage.ts';
 import { listUnprovenParts } from '../../practice/progress/pass-history.ts';
 
 type Card = { readonly card: HTMLElement; readonly status: LabStatus; readonly isTaken: boolean };

@@ -7,7 +7,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { packageFolder, ROOT } from '../../course/paths.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import { runTool } from './tools.ts';
 import type { FileTree } from './tree.ts';
 

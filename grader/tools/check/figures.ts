@@ -2,7 +2,7 @@ import type { MarkdownPage } from '../../publish/markdown.ts';
 import { renderFigure } from '../figures/render-figure.ts';
 import type { Figures } from '../figures/shapes.ts';
 import type { MarkdownPages } from './links.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FileTree } from './tree.ts';
 
 const FOLDER = 'notes/figures/';

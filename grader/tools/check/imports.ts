@@ -1,12 +1,13 @@
 import { ALIAS_TARGETS, IMPORT_RULES, type ImportRule } from './import-rules.ts';
 import { PROVIDED_FILES } from './provided-files.ts';
-import { formatProblem, type Problem } from './problem.ts';
+import { formatProblem, type Problem } from '../problem.ts';
 import { scanImports, type Import } from './scan-imports.ts';
+import { checkSiblings } from './siblings.ts';
 import type { FileTree } from './tree.ts';
 
 const RULES_FILE = 'grader/tools/check/import-rules.ts';
 
-/** Checks every TypeScript file's imports against `IMPORT_RULES`. */
+/** Checks every TypeScript file's imports against `IMPORT_RULES`, and their direction. */
 export async function checkImports(tree: FileTree): Promise<Problem[]> {
   const sources = tree.files.filter((file) => /\.[cm]?ts$/.test(file) && !file.endsWith('.d.ts'));
   const { found, problems } = await scanImports(sources, tree);
@@ -15,6 +16,7 @@ export async function checkImports(tree: FileTree): Promise<Problem[]> {
     ...problems,
     ...checkAliasTargets(names),
     ...found.flatMap((one) => checkImport(one, resolveAlias(one.target, names)) ?? []),
+    ...checkSiblings(found.map((one) => ({ ...one, target: resolveAlias(one.target, names) }))),
   ];
   return all.toSorted((a, b) => (formatProblem(a) < formatProblem(b) ? -1 : 1));
 }
@@ -70,7 +72,7 @@ function checkImport(
       .some((one) => one.test(target) || one.test(resolved));
   const never = rule.forbidden?.some(fits);
   const withType = rule.allowed.filter((pattern) => pattern.startsWith('type '));
-  const asType = !never && withType.some((pattern) => fits(pattern.slice('type '.length)));
+  const asType = withType.some((pattern) => fits(pattern.slice('type '.length)));
   const extras = BUILT_IN_LAB.test(lab ?? '') ? [] : (rule.allowedInAddedLabs ?? []);
   if (!never && [...rule.allowed, ...extras].some(fits)) return undefined;
   if (asType && typeOnly) return undefined;
@@ -79,7 +81,8 @@ function checkImport(
     return { file, line, text };
   }
   const allowed = rule.allowed.flatMap((pattern) => expandPattern(pattern, lab)).join(', ');
-  const text = `imports "${specifier}": ${rule.reason}. It may import ${allowed}.`;
+  const advice = never ? '' : ` It may import ${allowed}.`;
+  const text = `imports "${specifier}": ${rule.reason}.${advice}`;
   return { file, line, text };
 }
 

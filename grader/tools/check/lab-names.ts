@@ -1,11 +1,13 @@
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FileTree } from './tree.ts';
 
 /** Code shared by all labs. The `mapreduce` command is exempt because it is specific to Lab 2. */
-const SHARED_FOLDERS =
-  /^grader\/(engine|course|like-node|practice|programs|suites|util|kit|formats|cli(?!\/commands\/mapreduce\/))\//;
+const SHARED_FOLDERS = new RegExp(
+  '^grader/(util|kit|course|engine|like-node|programs|suites|practice|formats|' +
+    'cli(?!/commands/mapreduce/))/',
+);
 /** Command declarations are exempt because their help text includes examples. */
-const DECLARATIONS = 'grader/cli/commands/declarations/';
+const DECLARATIONS = 'grader/cli/declarations/';
 
 /** Matches lab IDs and lab-specific words, but not example targets such as `lab1b2`. */
 const LAB_NAMES = /(?<![a-z])(?:lab\d(?![a-z\d])|raft|bank)|Lab\d|Raft|Bank/;

@@ -4,7 +4,7 @@
  */
 import path from 'node:path';
 import { parsePage, type MarkdownPage } from '../../publish/markdown.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FileTree } from './tree.ts';
 
 export type MarkdownPages = ReadonlyMap<string, MarkdownPage>;

@@ -1,4 +1,4 @@
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import { lineAt, type Diagnostic } from './read-diagnostics.ts';
 import type { FileTree } from './tree.ts';
 

@@ -6,7 +6,7 @@ import {
   readAllMutants,
   SUMMARY_FILE,
 } from '../matrix/summary.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FileTree } from './tree.ts';
 
 /** Checks that the recorded results and summary match the current mutants, without running them. */

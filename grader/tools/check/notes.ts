@@ -1,6 +1,6 @@
 import { listHtmlAnchors, measureFoldChange, type MarkdownPage } from '../../publish/markdown.ts';
 import type { MarkdownPages } from './links.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 
 /** The required front matter keys, and whether each may be empty. */
 const FRONT_MATTER_KEYS: Readonly<Record<string, 'something' | 'perhaps nothing'>> = {

@@ -9,7 +9,7 @@ import {
   listStudentFiles,
 } from '../../engine/parent/submission/provided-files.ts';
 import { LABS } from '../../labs/index.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FileTree } from './tree.ts';
 
 /** What the file `copy` should contain, given the current state of `source`. */

@@ -1,7 +1,7 @@
 /** Checks the notes' reading times, using the method under "Reading times" in notes/README.md. */
 import { findHeadingToken, type MarkdownPage, type Token } from '../../publish/markdown.ts';
 import type { MarkdownPages } from './links.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 
 const INDEX = 'notes/README.md';
 const NOTE = /^notes\/\d\d-[^/]*\.md$/;

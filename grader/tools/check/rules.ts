@@ -1,7 +1,7 @@
 import { NO_THROW, type Rule } from '../../kit/monitor.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { MarkdownPages } from './links.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import { findNoteProblems } from './scenarios.ts';
 
 /** The parts of a lab's rules and monitors that this check needs. */

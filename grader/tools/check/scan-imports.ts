@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { build, type BuildFailure, type Plugin } from 'esbuild';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FileTree } from './tree.ts';
 
 export type Import = {

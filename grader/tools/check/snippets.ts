@@ -1,6 +1,6 @@
 import type { CodeFence } from '../../publish/markdown.ts';
 import type { MarkdownPages } from './links.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FileTree } from './tree.ts';
 
 /** Returns the output of `npm run play ARGS`. */

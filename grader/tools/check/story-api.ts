@@ -1,6 +1,6 @@
 /** Generates the story API reference from doc comments. It relies on the formatter's layout. */
 import { LABS } from '../../labs/index.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 import type { FileTree } from './tree.ts';
 
 const PAGE = 'docs/story-api.md';

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { installPackages } from '../../course/install/install-packages.mjs';
 import { packageFolder, ROOT } from '../../course/paths.ts';
-import type { Problem } from './problem.ts';
+import type { Problem } from '../problem.ts';
 
 /** Runs a package's command without a shell. On failure, returns its output as a `Problem`. */
 export function runTool(name: string, command: string, ...args: string[]): Promise<Problem[]> {

@@ -1,6 +1,6 @@
 /** Generates MUTANTS.md, and checks the mutant records that it's based on. */
 import fs from 'node:fs';
-import type { Problem } from '../check/problem.ts';
+import type { Problem } from '../problem.ts';
 import { displayPath, mutantFolder } from '../../course/paths.ts';
 import type { Lab } from '../../labs/index.ts';
 import type { Mutation } from './find-mutations.ts';

@@ -1,9 +1,9 @@
 /** Checks that package.json, the startup scripts and the docs match the command declarations. */
 import path from 'node:path';
 import { writeFileAtomic } from '../../../util/write-file-atomic.ts';
-import type { Problem } from '../../../tools/check/problem.ts';
+import type { Problem } from '../../../tools/problem.ts';
 import type { FileTree } from '../../../tools/check/tree.ts';
-import { COMMANDS } from '../declarations/index.ts';
+import { COMMANDS } from '../../declarations/index.ts';
 import { formatCommandsPage } from './commands-page.ts';
 
 const PAGE = 'docs/commands.md';

@@ -2,9 +2,9 @@ import { UsageError } from '../../../util/usage-error.ts';
 import { ROOT } from '../../../course/paths.ts';
 import { createChecks, runChecks } from '../../../tools/check/index.ts';
 import { checkOriginals } from '../../../tools/check/originals.ts';
-import type { Check, Problem } from '../../../tools/check/problem.ts';
+import type { Check, Problem } from '../../../tools/problem.ts';
 import { readTree } from '../../../tools/check/tree.ts';
-import type { CommandLine } from '../declarations/index.ts';
+import type { CommandLine } from '../../declarations/index.ts';
 import { checkCommands } from './check-commands.ts';
 
 const toWord = ({ name }: Check): string => name.replaceAll(' ', '-');

@@ -4,7 +4,7 @@ import { quote } from '../../../class/submission/items.ts';
 import { showKey } from '../../../class/tables/cells.ts';
 import { parseMoment } from '../../../class/download/parse-time.ts';
 import type { ClassGrades, StudentGrade } from '../../../class/term/compute-grades.ts';
-import type { LatePolicy } from '../../../class/term/ledger.ts';
+import type { LatePolicy } from '../../../class/ledger/ledger.ts';
 import type { GradingSession } from '../../../class/term/grading-session.ts';
 import { groupBy } from '../../../util/group-by.ts';
 import { isInDownload, listLabels, showDownload } from './summary.ts';

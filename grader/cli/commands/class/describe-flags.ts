@@ -4,10 +4,10 @@ import { formatMoment } from '../../../class/download/parse-time.ts';
 import { quote } from '../../../class/submission/items.ts';
 import type { Cells } from '../../../class/tables/cells.ts';
 import type { GradeItem } from '../../../class/term/grade-items.ts';
-import type { LatePolicy, SavedSuite } from '../../../class/term/ledger.ts';
+import type { LatePolicy, SavedSuite } from '../../../class/ledger/ledger.ts';
 import { quoteForShell } from '../../../util/quote-for-shell.ts';
 import { toTypedPath } from '../../args/typed-path.ts';
-import type { Flags } from '../declarations/index.ts';
+import type { Flags } from '../../declarations/index.ts';
 import { isInColumn, type ItemMatch, type KnownTable } from './find-grade-item.ts';
 
 /** Returns the flags that the ledger saves for each grade item, in their stored form. */

@@ -1,13 +1,13 @@
 /** Finds the existing grade item (an assignment in the table) that a `class` run should update. */
 import fs from 'node:fs';
 import path from 'node:path';
-import type { Roster } from '../../../class/people/roster.ts';
+import type { Roster } from '../../../class/tables/roster.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { listKeys } from '../../../class/tables/cells.ts';
 import { findNamedColumns } from '../../../class/tables/gradebook-column.ts';
 import type { ColumnPairs } from '../../../class/tables/pair-columns.ts';
 import { isOverlapping, type GradeItem } from '../../../class/term/grade-items.ts';
-import type { SavedSuite } from '../../../class/term/ledger.ts';
+import type { SavedSuite } from '../../../class/ledger/ledger.ts';
 import { UsageError } from '../../../util/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 

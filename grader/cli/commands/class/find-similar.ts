@@ -10,7 +10,7 @@ import { findDownload, readClass, readSettings, readTargets } from './read-class
 import { createObserver } from '../../../class/similar/observe-behavior.ts';
 import { createProgressBar } from './progress-bar.ts';
 import { createPrinter } from '../../terminal/printer.ts';
-import type { Flags } from '../declarations/index.ts';
+import type { Flags } from '../../declarations/index.ts';
 
 /** The course's own programs are compared too, because students can read them. */
 const SOLUTION = 'the solution';

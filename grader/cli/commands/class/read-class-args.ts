@@ -10,22 +10,22 @@ import { resolveTypedPath } from '../../args/typed-path.ts';
 import { UsageError } from '../../../util/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';
-import { isPenalty } from '../../../class/term/lateness.ts';
-import type { LatePolicy, Ledger } from '../../../class/term/ledger.ts';
+import { isPenalty } from '../../../class/download/lateness.ts';
+import type { LatePolicy, Ledger } from '../../../class/ledger/ledger.ts';
 import { chooseScenarios } from '../../../engine/parent/scenarios/choose-scenarios.ts';
 import type { CustomSuite } from '../../../suites/load-suite.ts';
 import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { parseDeadline } from '../../../class/download/parse-time.ts';
-import type { GradeSettings } from '../../../class/grading/grade-job.ts';
+import type { GradeSettings } from '../../../class/job/grade-job.ts';
 import { Journal } from '../../../class/grading/journal.ts';
 import { createRowFinder } from '../../../class/people/match-students.ts';
 import { Decisions } from '../../../class/people/decisions.ts';
 import { readDownload, type Download } from '../../../class/download/read-download.ts';
-import type { Roster } from '../../../class/people/roster.ts';
+import type { Roster } from '../../../class/tables/roster.ts';
 import { stripArchiveExtension } from '../../../class/submission/archives.ts';
 import { quote } from '../../../class/submission/items.ts';
 import { nameClassFiles, type ClassFiles } from '../../../class/tables/class-files.ts';
-import type { Flags } from '../declarations/index.ts';
+import type { Flags } from '../../declarations/index.ts';
 
 export type ClassSources = {
   readonly roster?: Roster | undefined;

@@ -1,7 +1,7 @@
 import { readJournal, writeInJournal } from './journal-file.ts';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { createPrinter } from '../../terminal/printer.ts';
-import type { CommandLine } from '../declarations/index.ts';
+import type { CommandLine } from '../../declarations/index.ts';
 
 /** `npm run journal ["It did not save its vote."]` adds a note, or prints all notes. */
 export function journalCommand({ words }: CommandLine<'journal'>): Promise<number> {

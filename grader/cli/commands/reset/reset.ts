@@ -5,7 +5,7 @@ import { readTarget } from '../../args/targets.ts';
 import { UsageError } from '../../../util/usage-error.ts';
 import type { GradeTarget } from '../../../kit/manifest.ts';
 import { displayPath, WORKSPACE, labFolder, ROOT } from '../../../course/paths.ts';
-import type { CommandLine } from '../declarations/index.ts';
+import type { CommandLine } from '../../declarations/index.ts';
 import { LABS } from '../../../labs/index.ts';
 import { escapeControlChars } from '../../../util/escape-control-chars.ts';
 import {

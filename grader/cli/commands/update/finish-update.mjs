@@ -1,5 +1,6 @@
 // Phase 2 of `npm run update`: moves the prepared files into place. An interruption can leave the
 // course partly updated, so this file is plain JavaScript and imports no course code.
+// Don't move it: the updater of every release installs it first, by this path.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';

@@ -14,7 +14,7 @@ import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import { readWorkspaceRecord } from '../../workspace/record.ts';
-import type { CommandLine } from '../declarations/index.ts';
+import type { CommandLine } from '../../declarations/index.ts';
 import { compareClone } from './compare-commits.ts';
 import { compareWorkspace } from './compare-workspaces.ts';
 import {

@@ -1,6 +1,6 @@
 /** The script for the page of `npm run play lab3 -- --by-hand`, which follows the files on disk. */
 import { loadScript } from '../../page/load-script.ts';
-import { SafeStorage } from '../work/safe-storage.ts';
+import { SafeStorage } from '../../storage/safe-storage.ts';
 import type { DiskWork } from './board-host.ts';
 import { BoardView } from './board-view.ts';
 

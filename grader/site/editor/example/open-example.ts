@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view';
 import { createCodeSetup } from '../page/code-setup.ts';
 import { find, html, onClick } from '../page/elements.ts';
 import { guardButton } from '../page/guard-button.ts';
-import { SafeStorage } from '../work/safe-storage.ts';
+import { SafeStorage } from '../../storage/safe-storage.ts';
 import { drawRun } from './draw-run.ts';
 import type { ExampleCall, ExampleRun } from './example-run.ts';
 import { START_CLIENT } from './start-client.ts';

@@ -1,8 +1,8 @@
 import type { BoardFrame, BoardHost } from '../board/board-host.ts';
 import type { Files } from '../editor-data.ts';
 import type { EditorContext } from '../text/commands.ts';
-import { readHistory } from '../work/history.ts';
-import type { SafeStorage } from '../work/safe-storage.ts';
+import { readHistory } from '../../storage/history.ts';
+import type { SafeStorage } from '../../storage/safe-storage.ts';
 import { ViewSettings } from '../work/view-settings.ts';
 import type { CodePane } from './code-pane.ts';
 import { find, html } from './elements.ts';

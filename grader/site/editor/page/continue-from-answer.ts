@@ -1,12 +1,11 @@
 /** A worked answer's button, which does in the editor what `npm run reset -- --answer` does. */
-import type { AnswerPrograms } from '../editor-data.ts';
-import type { GradeHistory } from '../grading/page-grade.ts';
+import type { AnswerPrograms } from '../../answers/answer-programs.ts';
 import type { EditorContext } from '../text/commands.ts';
-import { readHistory } from '../work/history.ts';
+import { readHistory, type GradeHistory } from '../../storage/history.ts';
 import { hashProgramFiles } from '../work/passes.ts';
 import type { PassingVersion, PassingVersions } from '../work/passing-versions.ts';
 import { planAnswerCode, planAnswerHistory } from '../work/plan-answer.ts';
-import type { SafeStorage } from '../work/safe-storage.ts';
+import type { SafeStorage } from '../../storage/safe-storage.ts';
 import type { Work } from '../work/work.ts';
 import { find, loadScript, type Act } from './elements.ts';
 import { hideNotice, showNotice } from './notices.ts';

@@ -5,7 +5,7 @@ import {
   formatCostTitle,
   formatCostValue,
 } from '../../../kit/costs.ts';
-import type { GradeHistory, ScenarioPass } from '../grading/page-grade.ts';
+import type { GradeHistory, ScenarioPass } from '../../storage/history.ts';
 import { nameLab, type EditorContext } from '../text/commands.ts';
 import { isLabFinished, isPartFinished } from '../work/passes.ts';
 import type { Guide } from './guide.ts';

@@ -1,20 +1,19 @@
 import { HINT_TEXTS } from '../../../formats/text/hint-texts.ts';
 import { watchAnswerFolds } from '../../page/answer-folds.ts';
-import type { GradeHistory } from '../grading/page-grade.ts';
 import {
   describeSelection,
   hasScenario,
   parseCommand,
   type EditorContext,
 } from '../text/commands.ts';
-import { STEP_STYLES } from '../text/step-styles.ts';
+import { STEP_STYLES } from '../../page/step-styles.ts';
 import { listEditedSteps } from '../work/passes.ts';
 import { button, createPiece, find, html, type Act } from './elements.ts';
 import { guardButton } from './guard-button.ts';
 import { StepBar } from './step-bar.ts';
 import { takeStepSections } from './step-sections.ts';
 import { setStepUrl } from './step-url.ts';
-import { listOldFailures } from '../work/history.ts';
+import { listOldFailures, type GradeHistory } from '../../storage/history.ts';
 
 type Tab = 'step' | 'lab' | 'rules' | 'run' | 'board';
 /** Only some labs have a board. */

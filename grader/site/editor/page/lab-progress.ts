@@ -1,4 +1,4 @@
-import { readHistory } from '../work/history.ts';
+import { readHistory } from '../../storage/history.ts';
 import { describePoints, listEditedSteps, listOldSteps } from '../work/passes.ts';
 import { folderOf } from '../work/work.ts';
 import { find } from './elements.ts';

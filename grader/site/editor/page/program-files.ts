@@ -1,7 +1,7 @@
 import type { EditorLab, Files } from '../editor-data.ts';
 import type { EditorContext } from '../text/commands.ts';
 import { hashProgramFiles, readProgram } from '../work/passes.ts';
-import type { SafeStorage } from '../work/safe-storage.ts';
+import type { SafeStorage } from '../../storage/safe-storage.ts';
 import { ViewSettings } from '../work/view-settings.ts';
 import type { Work } from '../work/work.ts';
 

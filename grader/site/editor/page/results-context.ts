@@ -1,6 +1,6 @@
 import type { EditorContext } from '../text/commands.ts';
 import type { PassingVersions } from '../work/passing-versions.ts';
-import type { SafeStorage } from '../work/safe-storage.ts';
+import type { SafeStorage } from '../../storage/safe-storage.ts';
 import type { ViewSettings } from '../work/view-settings.ts';
 import type { Work } from '../work/work.ts';
 import type { CodePane } from './code-pane.ts';

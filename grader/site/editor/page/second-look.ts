@@ -2,7 +2,7 @@
 import type { EditorLab } from '../editor-data.ts';
 import type { PageEvent, PageRequest, PageResult } from '../grading/page-grade.ts';
 import type { GradeSelection } from '../text/commands.ts';
-import type { SafeStorage } from '../work/safe-storage.ts';
+import type { SafeStorage } from '../../storage/safe-storage.ts';
 import { button, find, html } from './elements.ts';
 import type { Graded } from './results-state.ts';
 

@@ -1,6 +1,6 @@
 /** Shows whether the student's work is saved, and keeps it in sync across browser tabs. */
 import type { EditorLab } from '../editor-data.ts';
-import { KEY_PREFIX, type SafeStorage } from '../work/safe-storage.ts';
+import { KEY_PREFIX, type SafeStorage } from '../../storage/safe-storage.ts';
 import type { BackupReason, Work } from '../work/work.ts';
 import { find, html, openDialog } from './elements.ts';
 import { hideNotice, showNotice } from './notices.ts';

@@ -2,9 +2,8 @@
 import { hashText } from '../../../../labs/harness/data/random.ts';
 import { toMixedBasesKey } from '../../../practice/progress/mixed-bases.ts';
 import type { EditorLab, Files } from '../editor-data.ts';
-import type { GradeHistory } from '../grading/page-grade.ts';
 import { folderOf, type Work } from './work.ts';
-import { listOldFailures } from './history.ts';
+import { listOldFailures, type GradeHistory } from '../../storage/history.ts';
 
 /** Reads the student's files for this lab and for any dependencies that they have started. */
 export function readProgram(work: Work, lab: EditorLab, labs: readonly EditorLab[]): Files {

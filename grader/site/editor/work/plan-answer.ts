@@ -2,8 +2,9 @@
 import { hashText } from '../../../../labs/harness/data/random.ts';
 import { KnownTexts } from '../../../programs/answers/known-texts.ts';
 import { planAnswerFiles } from '../../../programs/answers/plan-files.ts';
-import type { AnswerPrograms, EditorLab, Files, PackedProgram } from '../editor-data.ts';
-import type { GradeHistory } from '../grading/page-grade.ts';
+import type { EditorLab, Files } from '../editor-data.ts';
+import type { AnswerPrograms, PackedProgram } from '../../answers/answer-programs.ts';
+import type { GradeHistory } from '../../storage/history.ts';
 import { folderOf } from './work.ts';
 
 /**

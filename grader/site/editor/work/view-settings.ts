@@ -1,4 +1,4 @@
-import type { SafeStorage } from './safe-storage.ts';
+import type { SafeStorage } from '../../storage/safe-storage.ts';
 
 /** Remembers how the student has set up the page, such as the open file. None of this is work. */
 export class ViewSettings {

@@ -3,7 +3,7 @@
  * conflict only if they edit the same file, and any version of the site can read the data.
  */
 import type { EditorLab, Files } from '../editor-data.ts';
-import type { SafeStorage } from './safe-storage.ts';
+import type { SafeStorage } from '../../storage/safe-storage.ts';
 
 export type BackupReason = 'tab' | 'replaced' | 'deleted' | 'renamed' | 'given' | 'cut';
 

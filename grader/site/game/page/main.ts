@@ -1,6 +1,6 @@
 /** The game's entry point. The game page offers every level, and the front page only the first. */
 import { button, html } from '../../../viewer/page/dom.ts';
-import { SafeStorage } from '../../editor/work/safe-storage.ts';
+import { SafeStorage } from '../../storage/safe-storage.ts';
 import { GAME_PAGE, type Level } from '../level.ts';
 import { LEVELS } from '../levels.ts';
 import { formatGameLink, parseGameLink } from '../run/game-link.ts';

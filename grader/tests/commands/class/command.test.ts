@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { parseCsv } from '../../../class/tables/csv.ts';
-import { createJob, gradeJob } from '../../../class/grading/grade-job.ts';
+import { createJob, gradeJob } from '../../../class/job/grade-job.ts';
 import { readSettings, readTargets } from '../../../cli/commands/class/read-class-args.ts';
 import { runKillTest } from '../../../class/kill-test/kill-test.ts';
 import { findClassFiles } from '../../../class/tables/class-files.ts';

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { formatCsv, parseCsv } from '../../../class/tables/csv.ts';
-import { compareGrades, changeLines } from '../../../class/tables/diff.ts';
-import type { JobResult } from '../../../class/grading/grade-job.ts';
+import { compareGrades, changeLines } from '../../../class/term/diff.ts';
+import type { JobResult } from '../../../class/job/grade-job.ts';
 import type { RunTasks } from '../../../class/grading/grade-class.ts';
 import { Journal } from '../../../class/grading/journal.ts';
 import { readKillTestTable } from '../../../class/kill-test/kill-test.ts';

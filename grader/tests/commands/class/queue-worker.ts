@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openWorker } from '../../../class/queue/connect.ts';
-import { gradeJob, GradeJob, type JobResult } from '../../../class/grading/grade-job.ts';
+import { gradeJob, GradeJob, type JobResult } from '../../../class/job/grade-job.ts';
 
 export const QUEUE_TEST_COURSE = 'queue-test';
 

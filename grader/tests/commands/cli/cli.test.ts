@@ -81,10 +81,7 @@ test('vitest runs only open tests, unless another file is named', () => {
     expect(new Set(listTestFiles(...filters).map((file) => file.split('/')[0]))).toEqual(
       new Set(['labs']),
     );
-  const files = [
-    'grader/tests/quick/engine/shrink/ddmin.test.ts',
-    'labs/lab1-rpc/a-client.test.ts',
-  ];
+  const files = ['grader/tests/quick/engine/host/ddmin.test.ts', 'labs/lab1-rpc/a-client.test.ts'];
   expect(listTestFiles(...files.map((file) => path.join(ROOT, file)))).toEqual(files);
   expect(listTestFiles('ddmin')).toEqual([files[0]]);
 });

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeEach, expect, test } from 'vitest';
-import { FileGuard } from '../../../class/grading/file-guard.ts';
+import { FileGuard } from '../../../class/job/file-guard.ts';
 import { writeLabs } from '../../../class/submission/unpack-labs.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
 

@@ -1,7 +1,8 @@
 import { setImmediate as settle } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { deferred } from '#harness';
-import { JobScheduler, type HostShare } from '../../../class/grading/job-scheduler.ts';
+import { JobScheduler } from '../../../class/grading/job-scheduler.ts';
+import type { HostShare } from '../../../class/job/grade-job.ts';
 import { runConcurrently } from '../../../util/run-concurrently.ts';
 
 afterEach(() => void vi.useRealTimers());

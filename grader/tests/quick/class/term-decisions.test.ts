@@ -5,7 +5,7 @@ import {
   applyPenalty,
   explainUnknownPenalty,
   judgeLateness,
-} from '../../../class/term/lateness.ts';
+} from '../../../class/download/lateness.ts';
 import {
   composeCell,
   overwriteManualGrade,

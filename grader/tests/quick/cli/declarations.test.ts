@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { readArgs } from '../../../cli/args/args.ts';
-import type { CommandDeclaration } from '../../../cli/args/declare-command.ts';
+import type { CommandDeclaration } from '../../../cli/declarations/declare-command.ts';
 import { checkCommands } from '../../../cli/commands/check/check-commands.ts';
 import { formatCommandsPage } from '../../../cli/commands/check/commands-page.ts';
-import { COMMANDS, type CommandName } from '../../../cli/commands/declarations/index.ts';
+import { COMMANDS, type CommandName } from '../../../cli/declarations/index.ts';
 import { ROOT } from '../../../course/paths.ts';
 import { readTree } from '../../../tools/check/tree.ts';
 

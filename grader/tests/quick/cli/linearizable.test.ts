@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { HISTORY_EXAMPLE } from '../../../cli/commands/declarations/maintainers.ts';
+import { HISTORY_EXAMPLE } from '../../../cli/declarations/maintainers.ts';
 import { main } from '../../../cli/main.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
 

@@ -29,7 +29,7 @@ import { loadKit } from '../../../labs/run-scenario.ts';
 import type { PageResult } from '../../../site/editor/grading/page-grade.ts';
 import { toFaultKey } from '../../../site/editor/grading/worker/counting-runner.ts';
 import { createPageResult } from '../../../site/editor/grading/worker/page-result.ts';
-import { readHistory, toGradingHistory } from '../../../site/editor/work/history.ts';
+import { readHistory, toGradingHistory } from '../../../site/storage/history.ts';
 import { renderFrontPage } from '../../../site/front-page.ts';
 import { readProgress } from '../../../site/progress.ts';
 

@@ -5,17 +5,16 @@
  * Prints each submission's verdict and points by scenario.
  */
 import fs from 'node:fs';
-import path from 'node:path';
-import { pathToFileURL } from 'node:url';
-import type { SuitePool } from '../../../engine/grade.ts';
+import type { SuitePool } from '../../../engine/parent/grade.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import type { PlannedSubmission } from './write-submissions.ts';
+import { importFrom } from './import-from.ts';
 
 const [course, labId, plan] = process.argv.slice(2);
-const load = (file: string) => import(pathToFileURL(path.join(course, 'grader', file)).href);
+const load = (file: string) => importFrom(course, file);
 const { LABS } = await load('labs/index.ts');
-const { finishGrade, grade, openLabPool } = await load('engine/grade.ts');
-const { loadSuite, openSuitePool } = await load('engine/suites/load-suite.ts');
+const { finishGrade, grade, openLabPool } = await load('engine/parent/grade.ts');
+const { loadSuite, openSuitePool } = await load('suites/load-suite.ts');
 
 const submissions: PlannedSubmission[] = JSON.parse(fs.readFileSync(plan, 'utf8'));
 const results: Record<string, string> = {};

@@ -5,11 +5,11 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { Lab } from '../../../kit/manifest.ts';
 import { editSources } from '../../../tools/edit-source.ts';
 import { readExtensibleProgram, type ProgramEdit } from '../../support/extensible-program.ts';
 import { unpackRelease } from '../../support/releases/recording.ts';
+import { importFrom } from './import-from.ts';
 
 export type PlannedSubmission = {
   readonly name: string;
@@ -25,9 +25,9 @@ type Files = Record<string, string>;
 type Edit = { step?: string; mistake?: string; choice?: string; from: string | RegExp; to: string };
 
 const [checkout, release, labId, folder] = process.argv.slice(2);
-const load = (file: string) => import(pathToFileURL(path.join(checkout, 'grader', file)).href);
+const load = (file: string) => importFrom(checkout, file);
 const { findLab } = await load('labs/run-scenario.ts');
-const { buildProgramAfter, readAnswers } = await load('engine/answers/answers.ts');
+const { buildProgramAfter, readAnswers } = await load('programs/answers/answers.ts');
 const lab: Lab = findLab(labId);
 const answers: { id: string; steps: string[] }[] = readAnswers(lab);
 

@@ -1,4 +1,4 @@
-/** Runs hosts as web workers. This is the browser counterpart of `engine/parent/pool/host-process.ts`. */
+/** Runs hosts as web workers. This is the browser counterpart of `host-process.ts`. */
 import type { Host, HostSource } from '../../../../engine/parent/pool/host-pool.ts';
 import type { ExceededLimit, HostMessage, Task } from '../../../../engine/protocol/messages.ts';
 import { STALLED, type TaskOutcome } from '../../../../engine/protocol/task-outcome.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkFigures } from '../../../../tools/check/figures.ts';
 import { checkLinks, parsePages } from '../../../../tools/check/links.ts';
-import { formatProblem } from '../../../../tools/check/problem.ts';
+import { formatProblem } from '../../../../tools/problem.ts';
 import type { FileTree } from '../../../../tools/check/tree.ts';
 import { drawCapacity } from '../../../../tools/figures/charts.ts';
 import { treeOf } from './tree-of.ts';

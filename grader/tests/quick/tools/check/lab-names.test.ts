@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { checkLabNames } from '../../../../tools/check/lab-names.ts';
-import { formatProblem } from '../../../../tools/check/problem.ts';
+import { formatProblem } from '../../../../tools/problem.ts';
 import { treeOf } from './tree-of.ts';
 
 const findNames = (texts: Record<string, string>): string[] =>
@@ -24,8 +24,7 @@ it('allows lab names in comments, example commands and lab-specific code', () =>
   const allowed = {
     'grader/engine/run/run.ts': '/**\n * As in lab1.\n */\nconst draft = 1; // as in lab3\n',
     'grader/cli/main.ts': 'throw new UsageError(`Type: npm run ${command} lab1`);\n',
-    'grader/cli/commands/declarations/students.ts':
-      "export const usage = { play: 'lab1 [ghost]' };\n",
+    'grader/cli/declarations/students.ts': "export const usage = { play: 'lab1 [ghost]' };\n",
     'grader/labs/lab3-raft/lab.ts': "export default { id: 'lab3' };\n",
   };
   expect(findNames(allowed)).toEqual([]);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkLinks, parsePages } from '../../../../tools/check/links.ts';
 import { findHeadingToken, headingAnchor, parsePage } from '../../../../publish/markdown.ts';
 import { checkNotes } from '../../../../tools/check/notes.ts';
-import { formatProblem } from '../../../../tools/check/problem.ts';
+import { formatProblem } from '../../../../tools/problem.ts';
 import { checkReadingTimes } from '../../../../tools/check/reading-times.ts';
 import { treeOf } from './tree-of.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LABS, type Lab } from '../../../../labs/index.ts';
 import { parsePages } from '../../../../tools/check/links.ts';
-import { formatProblem } from '../../../../tools/check/problem.ts';
+import { formatProblem } from '../../../../tools/problem.ts';
 import { checkRules } from '../../../../tools/check/rules.ts';
 import { checkScenarios, type ScenarioHeading } from '../../../../tools/check/scenarios.ts';
 import { treeOf } from './tree-of.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parsePages } from '../../../../tools/check/links.ts';
-import { formatProblem } from '../../../../tools/check/problem.ts';
+import { formatProblem } from '../../../../tools/problem.ts';
 import { checkSnippets } from '../../../../tools/check/snippets.ts';
 import { treeOf } from './tree-of.ts';
 

@@ -2,7 +2,7 @@
 import { addEditor, readCourse } from '../../../../site/course.ts';
 import { readEditorData } from '../../../../site/editor/build/read-editor-data.ts';
 import type { EditorLab } from '../../../../site/editor/editor-data.ts';
-import { SafeStorage, type BrowserStorage } from '../../../../site/editor/work/safe-storage.ts';
+import { SafeStorage, type BrowserStorage } from '../../../../site/storage/safe-storage.ts';
 import { Work } from '../../../../site/editor/work/work.ts';
 
 const pages = readCourse().flatMap((chapter) => addEditor(chapter).pages);
