@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -10,6 +11,7 @@ import { createJob, jobKey } from '../job/grade-job.ts';
 import { hasQueuePackages } from './connect.ts';
 import { runOnQueue } from './run-on-queue.ts';
 import { findMissingPostgres, startPostgres } from './start-postgres.ts';
+import { SECRET_VARIABLE } from './wire.ts';
 
 /** Grading throughput, in submissions per minute, for a given number of workers. */
 export type ClassSpeed = { readonly workers: number; readonly perMinute: number };
@@ -54,6 +56,7 @@ export async function benchClass(): Promise<ClassSpeed[] | string> {
   const [lab] = LABS;
   if (missing !== undefined || !lab) return missing ?? 'there is no lab';
   const course = readCourseVersion();
+  process.env[SECRET_VARIABLE] ??= randomUUID();
   const postgres = await startPostgres();
   try {
     const tasks = Array.from({ length: 2 * SUBMISSIONS }, (_, i) => createTask(lab, course, i));

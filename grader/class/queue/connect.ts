@@ -10,7 +10,7 @@ import { escapeControlChars } from '../../util/escape-control-chars.ts';
 import { installPackages } from '../../course/install/install-packages.mjs';
 import { ROOT } from '../../course/paths.ts';
 import { UsageError } from '../../util/usage-error.ts';
-import { pack, unpack, WorkerSetupError, type Rejection } from './wire.ts';
+import { pack, readSecret, unpack, WorkerSetupError, type Rejection } from './wire.ts';
 
 type JobState = 'completed' | 'failed' | 'unknown' | 'active' | 'waiting' | 'prioritized';
 
@@ -81,10 +81,15 @@ let packagesFolder = path.join(ROOT, PACKAGE);
 const load = <Name extends keyof Packages>(name: Name): Packages[Name] =>
   createRequire(path.join(packagesFolder, 'package.json'))(name) as Packages[Name];
 
+/** @throws UsageError if the URL is invalid or the secret is missing */
+export function assertQueueIsSetUp(url: string): void {
+  isPostgres(url);
+  readSecret();
+}
+
 /** Call before opening a queue or a worker. @throws UsageError, InstallError */
 export async function installQueuePackages(url: string): Promise<void> {
-  // Validate the URL before installing anything.
-  isPostgres(url);
+  assertQueueIsSetUp(url);
   packagesFolder = await installPackages(path.join(ROOT, PACKAGE), 'the packages of the queue');
 }
 

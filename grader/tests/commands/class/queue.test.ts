@@ -33,6 +33,7 @@ for (const { name, missing } of DATABASES)
 
 let database: PrivateDatabase;
 const children: ChildProcess[] = [];
+beforeEach(() => void vi.stubEnv(wire.SECRET_VARIABLE, 'shared'));
 afterEach(() => {
   for (const child of children.splice(0)) child.kill('SIGKILL');
   vi.restoreAllMocks();
@@ -79,6 +80,18 @@ function useDatabase({ missing, start: startDatabase }: (typeof DATABASES)[numbe
   afterAll(() => database.stop());
 }
 
+test('without a secret, class and its worker stop before they connect or write', async () => {
+  vi.stubEnv(wire.SECRET_VARIABLE, '');
+  vi.spyOn(console, 'error').mockImplementation(() => {});
+  vi.spyOn(console, 'log').mockImplementation(() => {});
+  const top = makeClass({ ada: unchanged });
+  const queue = ['--queue', `postgres:///course?host=${top}`];
+  const words = [path.join(top, 'submissions'), 'lab1', '--out', path.join(top, 'grades.csv')];
+  await expect(runCommand('class', [...words, ...queue])).rejects.toThrow('needs a secret');
+  await expect(runCommand('class-worker', queue)).rejects.toThrow('needs a secret');
+  expect(fs.readdirSync(top)).toEqual(['submissions']);
+});
+
 describe.for(DATABASES)('on $name', (one) => {
   useDatabase(one);
 
@@ -112,8 +125,6 @@ describe.for(DATABASES)('on $name', (one) => {
     // The worker must wait for the database to start.
     await database.crash();
     const worker = start('grader/start.mjs', 'class-worker', '--queue', url);
-    let errors = '';
-    worker.stderr?.on('data', (data: Buffer) => (errors += data.toString()));
     await once(worker.stderr as Readable, 'data');
     await database.start();
     const out = path.join(top, 'grades.csv');
@@ -128,13 +139,14 @@ describe.for(DATABASES)('on $name', (one) => {
     flags.push('--suites', writeTestSuite('lab1', {}, manifest));
     expect(await runCommand('class', [path.join(top, 'submissions'), ...flags])).toBe(0);
     expect(fs.readFileSync(out, 'utf8')).toMatch(/^ada,.*\b9,/m);
-    expect(errors).toContain(`Warning: ${wire.SECRET_VARIABLE} isn't set`);
     // The worker lacks this secret.
     vi.stubEnv(wire.SECRET_VARIABLE, 'ours');
     expect(
       await runCommand('class', [path.join(top, 'submissions'), ...flags, '--salt', 'new']),
     ).toBe(2);
-    expect(fs.readFileSync(out, 'utf8')).toContain(`has no secret. Set ${wire.SECRET_VARIABLE}`);
+    expect(fs.readFileSync(out, 'utf8')).toContain(
+      `a different secret. Set ${wire.SECRET_VARIABLE}`,
+    );
     const ended = once(worker, 'exit');
     worker.kill('SIGINT');
     // On Windows, a process cannot catch a signal from another one.
