@@ -33,6 +33,9 @@ export const entry = {
   value: 'FILE',
   description: 'run a submission: its folder, archive or index.ts',
 };
+export const trust = {
+  description: 'with --entry or --base: the program is yours, so run it without the sandbox',
+};
 export const base = {
   value: 'WHICH',
   description: 'earlier labs: mine, solution, solution:LAB or an index.ts',

@@ -10,7 +10,7 @@ import { editSource } from '../../../tools/edit-source.ts';
 
 /** Returns the output of `npm run open TARGET` for the program at `entry`. */
 function openTests(target: string, entry: string): string {
-  const args = [path.join(ROOT, 'grader/start.mjs'), 'open', target, '--entry', entry];
+  const args = [path.join(ROOT, 'grader/start.mjs'), 'open', target, '--entry', entry, '--trust'];
   const env = { ...process.env, NO_COLOR: '1' };
   return spawnSync(process.execPath, args, { encoding: 'utf8', env }).output.join('');
 }

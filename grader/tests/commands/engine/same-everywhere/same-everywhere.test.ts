@@ -145,7 +145,14 @@ test('the type checker and the open tests accept these imports without Lab 3', a
     LAB,
   );
   expect(await findTypeErrors(lab, path.join(folder, 'index.ts'))).toEqual([]);
-  const opened = type(new Folder(ROOT), 'open', 'lab4a', '--entry', path.join(folder, 'index.ts'));
+  const opened = type(
+    new Folder(ROOT),
+    'open',
+    'lab4a',
+    '--entry',
+    path.join(folder, 'index.ts'),
+    '--trust',
+  );
   expect(opened.code, opened.out).toBe(0);
 });
 
