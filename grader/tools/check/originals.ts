@@ -41,8 +41,11 @@ const CHANGED =
   "differs from the course's original. That's expected if you're solving the labs. " +
   'Maintainers: see CONTRIBUTING.md#updating-the-originals.';
 
-const SOLVED =
-  "has no todo() left, so it can't be a skeleton. That's expected if you're solving the labs.";
+const SOLVED = "has no todo() left, so it can't be a skeleton.";
+
+const describeUnnamed = (file: string): string =>
+  'differs from its skeleton, which was kept in case you are solving this lab. To give your edit ' +
+  `to all students, run: npm run check originals -- --fix ${file}`;
 
 /**
  * Archives an original before it is overwritten. Students may still have the old text, which the
@@ -56,8 +59,27 @@ function archiveOriginal(tree: FileTree, { source, copy }: Original): void {
   if (!lines.includes(line)) tree.write(archive, lines + line);
 }
 
-/** Compares the originals with their sources. With `fix`, overwrites the originals instead. */
-export function checkOriginals(tree: FileTree, fix: boolean): Problem[] {
+/** Says why a file that students edit mustn't become its own skeleton, if it mustn't. */
+function findObstacle(
+  tree: FileTree,
+  { source, copy, text }: Original,
+  named: readonly string[],
+): string | undefined {
+  if (!listStudentFiles(LABS).includes(source)) return undefined;
+  if (tree.files.includes(copy) && !named.includes(source)) return describeUnnamed(source);
+  // Lab 2 starts from a working program, so its skeletons don't need a `todo`.
+  return source.startsWith('labs/lab2-') || /todo\(['"`]/.test(text) ? undefined : SOLVED;
+}
+
+/**
+ * Compares the originals with their sources. With `fix`, overwrites the originals instead.
+ * @param named the only existing skeletons that may be overwritten
+ */
+export function checkOriginals(
+  tree: FileTree,
+  fix: boolean,
+  named: readonly string[] = [],
+): Problem[] {
   const missing = LABS.flatMap(({ folder, given, parts }) =>
     Object.entries({ given, files: parts.flatMap(({ files }) => files) }).flatMap(
       ([field, names]) =>
@@ -71,12 +93,6 @@ export function checkOriginals(tree: FileTree, fix: boolean): Problem[] {
   );
   if (missing.length > 0) return missing;
 
-  // Lab 2 starts from a working program, so its skeletons don't need a `todo`.
-  const solved = listStudentFiles(LABS).filter(
-    (file) => !file.startsWith('labs/lab2-') && !/todo\(['"`]/.test(tree.read(file)),
-  );
-  if (solved.length > 0) return solved.map((file) => ({ file, text: SOLVED }));
-
   const originals = listOriginals(tree);
   const problems = tree.files
     .filter((file) => parseOriginalName(file) && !originals.some(({ copy }) => copy === file))
@@ -84,10 +100,13 @@ export function checkOriginals(tree: FileTree, fix: boolean): Problem[] {
   for (const original of originals) {
     const { source, copy, text } = original;
     if (tree.files.includes(copy) && tree.read(copy) === text) continue;
-    if (fix) {
-      archiveOriginal(tree, original);
-      tree.write(copy, text);
-    } else problems.push({ file: source, text: CHANGED });
+    const problem = fix ? findObstacle(tree, original, named) : CHANGED;
+    if (problem !== undefined) {
+      problems.push({ file: source, text: problem });
+      continue;
+    }
+    archiveOriginal(tree, original);
+    tree.write(copy, text);
   }
   return problems;
 }

@@ -1,23 +1,38 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { toPosixPath } from '../../../util/to-posix-path.ts';
 import { UsageError } from '../../../util/usage-error.ts';
 import { ROOT } from '../../../course/paths.ts';
 import { createChecks, runChecks } from '../../../tools/check/index.ts';
 import { checkOriginals } from '../../../tools/check/originals.ts';
 import type { Check, Problem } from '../../../tools/problem.ts';
 import { readTree } from '../../../tools/check/tree.ts';
+import { resolveTypedPath } from '../../args/typed-path.ts';
 import type { CommandLine } from '../../declarations/index.ts';
 import { checkCommands } from './check-commands.ts';
 
 const toWord = ({ name }: Check): string => name.replaceAll(' ', '-');
 
+/** Returns a typed file's path in the course. @throws UsageError */
+function findLabFile(typed: string): string {
+  const file = toPosixPath(path.relative(ROOT, resolveTypedPath(typed)));
+  if (
+    file.startsWith('labs/') &&
+    fs.statSync(path.join(ROOT, file), { throwIfNoEntry: false })?.isFile()
+  )
+    return file;
+  throw new UsageError(`${typed} is not a file in labs/. Name each skeleton that you have edited.`);
+}
+
 /** Overwrites the outdated originals, and says which files that changed. */
-function fixOriginals(): Problem[] {
+function fixOriginals(named: readonly string[]): Problem[] {
   const tree = readTree(ROOT);
   const written = new Set<string>();
   const write = (file: string, text: string): void => {
     tree.write(file, text);
     written.add(file);
   };
-  const problems = checkOriginals({ ...tree, write }, true);
+  const problems = checkOriginals({ ...tree, write }, true, named);
 
   if (written.size > 0)
     console.log(['Wrote these files. Commit them with your edits:', ...written].join('\n  '));
@@ -26,17 +41,19 @@ function fixOriginals(): Problem[] {
 }
 
 /** `npm run check [NAME…] [-- --fix]` runs the repository checks described in CONTRIBUTING.md. */
-export function checkCommand({ words, flags }: CommandLine<'check'>): Promise<number> {
+export function checkCommand({ words: typed, flags }: CommandLine<'check'>): Promise<number> {
   const { fix = false } = flags;
+  const fixesOriginals = fix && typed.includes('originals');
+  const files = fixesOriginals ? typed.filter((word) => /[./\\]/.test(word)) : [];
+  const words = typed.filter((word) => !files.includes(word));
+  const named = files.map(findLabFile);
   // tsc, tsgolint and esbuild are written in Go, and spend a quarter of their time on its GC.
   process.env['GOGC'] ??= '400';
   const all = [
-    // Fix `originals` only if it's named explicitly. Otherwise, a plain `--fix` could save a
-    // student's work as the starter code.
+    // A plain `--fix` is for the pages, and leaves the originals alone.
     {
       name: 'originals',
-      run: () =>
-        fix && words.includes('originals') ? fixOriginals() : checkOriginals(readTree(ROOT), false),
+      run: () => (fixesOriginals ? fixOriginals(named) : checkOriginals(readTree(ROOT), false)),
     },
     ...createChecks(fix),
     { name: 'commands', run: () => checkCommands(readTree(ROOT), fix ? ROOT : undefined) },

@@ -98,5 +98,5 @@ test('gives advice that keeps an added lab, and warns if it is overwritten anywa
 
 test("says how an instructor's edited skeleton stops blocking updates", async () => {
   const { out } = await cloneBehind({ [PAGE]: '' }, { [CLIENT]: '// CS 451\n' }).update('origin');
-  expect(out).toMatch(/client.ts has been edited[^]*check originals -- --fix\n.*solving the labs/);
+  expect(out).toMatch(/client.ts has been edited[^]*check originals -- --fix labs\S+client.ts/);
 });
