@@ -37,7 +37,7 @@ export class SealedNet implements Net {
     return canonical({ from, to, message });
   }
 
-  protected seal(key: string, from: NodeId, to: NodeId, message: Message): Message {
+  private seal(key: string, from: NodeId, to: NodeId, message: Message): Message {
     const { extra } = message;
     const sealed: SealedExtra = {
       seal: mac(key, this.sealedText(from, to, message)),
@@ -47,7 +47,7 @@ export class SealedNet implements Net {
   }
 
   /** The message without its seal; undefined if this is not a sealed message. */
-  protected unseal(received: Message): Message | undefined {
+  private unseal(received: Message): Message | undefined {
     const { extra: sealed, ...rest } = received;
     if (typeof sealed !== 'object' || sealed === null || !('seal' in sealed)) return undefined;
     const { extra } = sealed as SealedExtra;
@@ -59,7 +59,7 @@ export class SealedNet implements Net {
    * Reseals the message and compares the result with what arrived, so that an attacker can't add a
    * field that the seal doesn't cover.
    */
-  protected isGenuine(received: Message, message: Message, from: NodeId): boolean {
+  private isGenuine(received: Message, message: Message, from: NodeId): boolean {
     const key = this.keyFor(from);
     return (
       key !== undefined &&

@@ -4,14 +4,14 @@
  */
 import { besideSnapshot, isNewSnapshot } from './snapshots.ts';
 import {
-  afterRefusal,
-  afterSuccess,
+  advanceProgress,
   conflictHint,
   followerCommit,
   majorityIndex,
   matches,
   mayCommit,
   merged,
+  rewindProgress,
 } from './replication.ts';
 import { isMajority, isUpToDate, mayGrantVote } from './votes.ts';
 
@@ -23,12 +23,12 @@ export const raftDecisions = {
   merged, // The log after receiving entries.
   followerCommit,
   conflictHint,
-  afterSuccess, // A follower's progress after it accepts entries.
-  afterRefusal, // A follower's progress after it rejects them.
+  advanceProgress,
+  rewindProgress,
   majorityIndex,
   mayCommit,
   besideSnapshot, // The log that remains after receiving a snapshot.
-  isNews: isNewSnapshot, // Whether a snapshot goes beyond the committed entries.
+  isNewSnapshot,
 };
 
 export type Decisions = typeof raftDecisions;

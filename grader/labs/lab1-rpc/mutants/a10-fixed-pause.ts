@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RpcClient {
-  protected override nextPause(_attempt: number, patience: Millis, draw: number): Millis {
-    return super.nextPause(0, patience, draw);
+  protected override nextPause(_attempt: number, timeout: Millis, jitter: number): Millis {
+    return super.nextPause(0, timeout, jitter);
   }
 }
 

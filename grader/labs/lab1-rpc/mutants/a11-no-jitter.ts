@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RpcClient {
-  protected override nextPause(attempt: number, patience: Millis): Millis {
-    return super.nextPause(attempt, patience, 1);
+  protected override nextPause(attempt: number, timeout: Millis): Millis {
+    return super.nextPause(attempt, timeout, 1);
   }
 }
 

@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RpcClient {
-  protected override nextPause(attempt: number, patience: Millis, draw: number): Millis {
-    return patience * 2 ** attempt * (1 + draw);
+  protected override nextPause(attempt: number, timeout: Millis, jitter: number): Millis {
+    return timeout * 2 ** attempt * (1 + jitter);
   }
 }
 

@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RpcClient {
-  protected override newName(): string {
+  protected override createClientId(): string {
     return `${this.env.id}-client`;
   }
 }

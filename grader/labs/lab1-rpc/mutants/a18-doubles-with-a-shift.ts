@@ -10,9 +10,9 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RpcClient {
-  protected override nextPause(attempt: number, patience: Millis, draw: number): Millis {
-    const longest = Math.min(patience << (attempt + 1), 1900);
-    return Math.max(0, longest * (0.5 + draw / 2));
+  protected override nextPause(attempt: number, timeout: Millis, jitter: number): Millis {
+    const longest = Math.min(timeout << (attempt + 1), 1900);
+    return Math.max(0, longest * (0.5 + jitter / 2));
   }
 }
 

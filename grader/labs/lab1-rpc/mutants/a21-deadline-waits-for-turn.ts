@@ -14,9 +14,9 @@ class Mutant extends RpcClient {
     while ([...this.open.values()].indexOf(call) >= 8) await this.env.sleep(10);
   }
 
-  protected override async ask(call: OpenCall): Promise<void> {
+  protected override async sendWithRetries(call: OpenCall): Promise<void> {
     await this.#waitForTurn(call);
-    await super.ask(call);
+    await super.sendWithRetries(call);
   }
 
   protected override async endAfter(call: OpenCall, within: Millis): Promise<void> {

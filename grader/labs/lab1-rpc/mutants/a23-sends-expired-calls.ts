@@ -10,11 +10,11 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RpcClient {
-  protected override async ask(call: OpenCall): Promise<void> {
+  protected override async sendWithRetries(call: OpenCall): Promise<void> {
     const isAhead = ({ to, number }: OpenCall): boolean => to === call.to && number < call.number;
     while ([...this.open.values()].filter(isAhead).length >= 8) await this.env.sleep(10);
     if (!this.isOpen(call)) this.send(call);
-    await super.ask(call);
+    await super.sendWithRetries(call);
   }
 }
 

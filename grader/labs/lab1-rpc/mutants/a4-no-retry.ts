@@ -9,8 +9,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RpcClient {
-  protected override mayAskAgain(call: OpenCall): boolean {
-    return super.mayAskAgain(call) && call.tries < 1;
+  protected override shouldRetry(call: OpenCall): boolean {
+    return super.shouldRetry(call) && call.tries < 1;
   }
 }
 

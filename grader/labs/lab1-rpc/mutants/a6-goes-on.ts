@@ -9,10 +9,10 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RpcClient {
-  protected override async ask(call: OpenCall): Promise<void> {
+  protected override async sendWithRetries(call: OpenCall): Promise<void> {
     for (let attempt = 0, open = true; open; attempt++) {
       this.send(call);
-      open = this.mayAskAgain(call);
+      open = this.shouldRetry(call);
       await this.env.sleep(this.nextPause(attempt, this.retryTimeout(call.to), this.env.random()));
     }
   }

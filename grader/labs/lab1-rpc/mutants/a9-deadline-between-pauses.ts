@@ -16,9 +16,9 @@ class Mutant extends RpcClient {
     this.#deadlines.set(call, this.env.now() + within);
   }
 
-  protected override mayAskAgain(call: OpenCall): boolean {
+  protected override shouldRetry(call: OpenCall): boolean {
     if (this.env.now() >= (this.#deadlines.get(call) ?? Infinity)) this.giveUp(call);
-    return super.mayAskAgain(call);
+    return super.shouldRetry(call);
   }
 }
 

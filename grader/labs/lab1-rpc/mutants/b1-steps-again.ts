@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends AtMostOnceServer {
-  protected override repeat(call: Call): void {
+  protected override resendReply(call: Call): void {
     this.env.spawn('step again', async () => {
       const step = await this.service.begin(call.method, call.args);
       this.reply(call, { status: 'ok', value: step(this.loadBooks()).value });

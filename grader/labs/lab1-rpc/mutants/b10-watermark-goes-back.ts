@@ -18,7 +18,7 @@ class Mutant extends AtMostOnceServer {
   }
 
   protected override receiveRequest(request: RequestMessage, from: NodeId): void {
-    const call = this.identify(request, from);
+    const call = this.parseCall(request, from);
     if (!call) return;
     const before = this.#lastWatermarks.get(call.client) ?? 0;
     this.#lastWatermarks.set(call.client, call.settled);

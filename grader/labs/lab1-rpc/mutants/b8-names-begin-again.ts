@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 let clients = 0;
 
 class Mutant extends RpcClient {
-  protected override newName(): string {
+  protected override createClientId(): string {
     return `${this.env.id}-${++clients}`;
   }
 }

@@ -12,7 +12,7 @@ export const declaration = defineMutant({
 class Mutant extends Payments {
   protected override decline(before: Books, payment: Payment, memo: string): PutResult {
     const { books, reply } = super.decline(before, payment, memo);
-    return { books: this.keep(books, { ...payment, receipt: books.receipts }), reply };
+    return { books: this.recordPayment(books, { ...payment, receipt: books.receipts }), reply };
   }
 }
 

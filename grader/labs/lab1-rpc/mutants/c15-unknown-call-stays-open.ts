@@ -16,8 +16,8 @@ class Mutant extends RpcClient {
     call.settle(this.outcomeAtDeadline());
   }
 
-  protected override mayAskAgain(call: OpenCall): boolean {
-    return super.mayAskAgain(call) && !this.#expired.has(call);
+  protected override shouldRetry(call: OpenCall): boolean {
+    return super.shouldRetry(call) && !this.#expired.has(call);
   }
 }
 

@@ -26,8 +26,8 @@ class Mutant extends AtMostOnceServer {
     super.commit(call, books, memory, result);
   }
 
-  protected override repeat(call: Call, known: Result): void {
-    super.repeat(call, this.#answers.get(call.id) ?? known);
+  protected override resendReply(call: Call, known: Result): void {
+    super.resendReply(call, this.#answers.get(call.id) ?? known);
   }
 }
 

@@ -24,8 +24,8 @@ class Mutant extends AtMostOnceServer {
     this.save(this.loadBooks(), begun);
   }
 
-  protected override repeat(call: Call, known: Result): void {
-    if (known.status !== 'ok' || known.value !== BEGUN) super.repeat(call, known);
+  protected override resendReply(call: Call, known: Result): void {
+    if (known.status !== 'ok' || known.value !== BEGUN) super.resendReply(call, known);
   }
 }
 

@@ -15,9 +15,9 @@ class Mutant extends DurableRpcClient {
     return { ...this.memory, intents };
   }
 
-  protected override mayAskAgain(call: OpenCall): boolean {
-    const numbers = this.unfinished().map(([, one]) => one.number);
-    return super.mayAskAgain(call) && numbers.includes(call.number);
+  protected override shouldRetry(call: OpenCall): boolean {
+    const numbers = this.listUnfinished().map(([, one]) => one.number);
+    return super.shouldRetry(call) && numbers.includes(call.number);
   }
 }
 

@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 class Mutant extends DurableRpcClient {
   override resumeUnfinished(): void {
     this.env.spawn('take up', async () => {
-      for (const [intent] of this.unfinished()) {
+      for (const [intent] of this.listUnfinished()) {
         this.startCall(intent);
         await this.outcome(intent);
       }

@@ -16,7 +16,7 @@ class Mutant extends DurableRpcClient {
     this.#banks.add(call.to);
     const other = [...this.#banks].find((bank) => bank !== call.to);
     super.send(call);
-    if (call.tries > 2 && other !== undefined) this.env.net.send(other, this.requestOf(call));
+    if (call.tries > 2 && other !== undefined) this.env.net.send(other, this.buildRequest(call));
   }
 }
 

@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends DurableRpcClient {
-  protected override ownCopy<M extends Method>(args: Args<M>): Args<M> {
+  protected override copyArgs<M extends Method>(args: Args<M>): Args<M> {
     return args;
   }
 }

@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 
 class Mutant extends DurableRpcClient {
   protected override watermark(to: NodeId): number {
-    return super.watermark(this.unfinished().at(-1)?.[1].to ?? to);
+    return super.watermark(this.listUnfinished().at(-1)?.[1].to ?? to);
   }
 }
 

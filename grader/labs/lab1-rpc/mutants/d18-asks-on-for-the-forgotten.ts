@@ -13,7 +13,7 @@ export const declaration = defineMutant({
 
 class Mutant extends DurableRpcClient {
   protected override isReplyTo(reply: ReplyMessage, from: NodeId, call: OpenCall): boolean {
-    const one = this.unfinished().find(([, { number }]) => number === call.number);
+    const one = this.listUnfinished().find(([, { number }]) => number === call.number);
     return one?.[1].forgotten !== true && super.isReplyTo(reply, from, call);
   }
 }

@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends DurableRpcClient {
-  protected override promise(intent: string, to: NodeId, method: string, args: Plain): void {
-    this.memory = this.withPromise(intent, to, method, args);
+  protected override saveAndStart(intent: string, to: NodeId, method: string, args: Plain): void {
+    this.memory = this.withNewIntent(intent, to, method, args);
     this.startCall(intent);
     this.save(this.memory);
   }

@@ -12,7 +12,7 @@ export const declaration = defineMutant({
 
 class Mutant extends DurableRpcClient {
   protected override watermark(to: NodeId): number {
-    const first = this.unfinished().find(([, one]) => one.to === to);
+    const first = this.listUnfinished().find(([, one]) => one.to === to);
     return first?.[1].number ?? this.memory.nextNumber;
   }
 }

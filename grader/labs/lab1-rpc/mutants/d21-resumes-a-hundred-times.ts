@@ -13,7 +13,7 @@ export const declaration = defineMutant({
 
 class Mutant extends DurableRpcClient {
   override resumeUnfinished(): void {
-    for (const [intent, one] of this.unfinished()) {
+    for (const [intent, one] of this.listUnfinished()) {
       const restarts = ((one as { restarts?: number }).restarts ?? 0) + 1;
       this.save(this.withIntent(intent, { ...one, restarts } as UnfinishedIntent));
       if (restarts <= 100) this.startCall(intent);

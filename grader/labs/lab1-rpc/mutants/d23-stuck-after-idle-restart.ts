@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 
 class Mutant extends DurableRpcClient {
   readonly #isRecovering =
-    Object.keys(this.memory.intents).length > 0 && this.unfinished().length === 0;
+    Object.keys(this.memory.intents).length > 0 && this.listUnfinished().length === 0;
 
   protected override startCall(intent: string): void {
     if (!this.#isRecovering) super.startCall(intent);

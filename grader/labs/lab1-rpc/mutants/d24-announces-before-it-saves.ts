@@ -15,9 +15,9 @@ export const declaration = defineMutant({
 class Mutant extends DurableRpcClient {
   protected override finish(intent: string, outcome: Result): void {
     const call = this.findIntent(intent);
-    if (call?.status === 'unfinished' && this.unfinished().length === 1) {
+    if (call?.status === 'unfinished' && this.listUnfinished().length === 1) {
       // The solution has no message for the watermark alone, so this repeats the request.
-      const request = this.requestOf(this.callFor(intent, call));
+      const request = this.buildRequest(this.callFor(intent, call));
       this.env.net.send(call.to, { ...request, extra: { settled: this.memory.nextNumber } });
     }
     super.finish(intent, outcome);
@@ -27,7 +27,7 @@ class Mutant extends DurableRpcClient {
 /** A correct server that acts on such an announcement right away. */
 class Server extends AtMostOnceServer {
   protected override receiveRequest(request: RequestMessage, from: NodeId): void {
-    const call = this.identify(request, from);
+    const call = this.parseCall(request, from);
     const memory = this.loadMemory();
     const record = call && memory[call.client];
     if (!call || !record || call.number >= call.settled) return super.receiveRequest(request, from);

@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 
 class Mutant extends DurableRpcClient {
   protected override loadMemory(): Memory {
-    return { ...super.loadMemory(), name: this.newName() };
+    return { ...super.loadMemory(), name: this.createClientId() };
   }
 }
 

@@ -15,8 +15,8 @@ export const declaration = defineMutant({
 class Mutant extends DurableRpcClient {
   readonly #known = new Set<string>();
 
-  protected override unfinished(): [intent: string, one: UnfinishedIntent][] {
-    return super.unfinished().filter(([intent]) => !this.#known.has(intent));
+  protected override listUnfinished(): [intent: string, one: UnfinishedIntent][] {
+    return super.listUnfinished().filter(([intent]) => !this.#known.has(intent));
   }
 
   protected override finish(intent: string, outcome: Result): void {

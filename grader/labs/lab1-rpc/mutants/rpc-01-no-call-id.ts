@@ -13,10 +13,10 @@ export const declaration = defineMutant({
 class Mutant extends RpcClient {
   readonly #asked = new Map<string, OpenCall>();
 
-  protected override requestOf(call: OpenCall): RequestMessage {
+  protected override buildRequest(call: OpenCall): RequestMessage {
     const id = `${call.id}${Math.round(this.env.now() * 1000)}`;
     this.#asked.set(id, call);
-    return { ...super.requestOf(call), id };
+    return { ...super.buildRequest(call), id };
   }
 
   protected override isReplyTo({ id }: ReplyMessage, _from: NodeId, call: OpenCall): boolean {

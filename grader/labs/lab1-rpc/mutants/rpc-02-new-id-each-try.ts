@@ -13,11 +13,11 @@ export const declaration = defineMutant({
 class Mutant extends RpcClient {
   readonly #asked = new Map<string, OpenCall>();
 
-  protected override requestOf(call: OpenCall): RequestMessage {
+  protected override buildRequest(call: OpenCall): RequestMessage {
     const [name = ''] = call.id.split('/');
     const id = call.tries === 1 ? call.id : this.callId(name, this.nextNumber++);
     this.#asked.set(id, call);
-    return { ...super.requestOf(call), id };
+    return { ...super.buildRequest(call), id };
   }
 
   protected override isReplyTo({ id }: ReplyMessage, _from: NodeId, call: OpenCall): boolean {

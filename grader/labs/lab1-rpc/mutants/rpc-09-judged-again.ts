@@ -11,11 +11,11 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends AtMostOnceServer {
-  protected override repeat(call: Call, known: Result): void {
+  protected override resendReply(call: Call, known: Result): void {
     const { from, amount } = call.args as { from?: string; amount?: number };
     const balance = from === undefined ? Infinity : balanceOf(this.loadBooks(), from);
     const declined = { status: 'ok', value: { status: 'declined', balance } } as const;
-    super.repeat(call, balance < (amount ?? 0) ? declined : known);
+    super.resendReply(call, balance < (amount ?? 0) ? declined : known);
   }
 }
 

@@ -5,7 +5,7 @@ import { laterParts } from './a1-skeleton.ts';
 import { EqualPauses } from './a4-equal-pauses.ts';
 
 export class OneTry extends EqualPauses {
-  protected override mayAskAgain(call: OpenCall): boolean {
+  protected override shouldRetry(call: OpenCall): boolean {
     return call.tries === 0;
   }
 }

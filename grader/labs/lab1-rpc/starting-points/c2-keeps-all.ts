@@ -11,8 +11,8 @@ import { laterParts } from './a1-skeleton.ts';
 
 /** Omits the watermark, since seeing one in a timeline would give away the answer to step C2. */
 export class ClientWithoutWatermark extends RpcClient {
-  protected override requestOf(call: OpenCall): RequestMessage {
-    const { extra: _, ...request } = super.requestOf(call);
+  protected override buildRequest(call: OpenCall): RequestMessage {
+    const { extra: _, ...request } = super.buildRequest(call);
     return request;
   }
 }

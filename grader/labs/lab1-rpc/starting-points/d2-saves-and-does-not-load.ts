@@ -9,7 +9,7 @@ import { OutcomesInAVariable } from './d3-outcomes-in-a-variable.ts';
 
 class DoesNotLoad extends OutcomesInAVariable {
   protected override loadMemory(): Memory {
-    return { name: this.newName(), nextNumber: 1, intents: {} };
+    return { name: this.createClientId(), nextNumber: 1, intents: {} };
   }
 }
 

@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Coordinator {
-  protected override wantsBackup({ attempts }: Task): boolean {
+  protected override needsBackup({ attempts }: Task): boolean {
     return this.env.now() - Math.max(...attempts.values()) > 25_000;
   }
 }

@@ -28,7 +28,7 @@ class PatientCoordinator extends Coordinator {
     return () => this.env.rpc.call(worker, 'Map', { map: task.index });
   }
 
-  protected override wantsBackup(): boolean {
+  protected override needsBackup(): boolean {
     return false;
   }
 }

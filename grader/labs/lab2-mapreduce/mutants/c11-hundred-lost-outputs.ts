@@ -12,10 +12,10 @@ export const declaration = defineMutant({
 class Mutant extends Coordinator {
   readonly #losses = new Map<number, number>();
 
-  protected override loseOutput(missing: MissingOutput): void {
+  protected override markOutputLost(missing: MissingOutput): void {
     const losses = (this.#losses.get(missing.map) ?? 0) + 1;
     this.#losses.set(missing.map, losses);
-    if (losses <= 100) super.loseOutput(missing);
+    if (losses <= 100) super.markOutputLost(missing);
   }
 }
 

@@ -18,8 +18,8 @@ class Mutant extends Coordinator {
     super.completeTask(task, worker);
   }
 
-  protected override loseOutput(missing: MissingOutput): void {
-    if (!this.#backedUp.has(this.maps[missing.map])) super.loseOutput(missing);
+  protected override markOutputLost(missing: MissingOutput): void {
+    if (!this.#backedUp.has(this.maps[missing.map])) super.markOutputLost(missing);
   }
 }
 

@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Coordinator {
-  protected override wantsBackup({ attempts }: Task): boolean {
+  protected override needsBackup({ attempts }: Task): boolean {
     return this.env.now() - Math.min(...attempts.values()) > 4000;
   }
 }

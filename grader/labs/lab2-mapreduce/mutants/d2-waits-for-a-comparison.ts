@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Coordinator {
-  protected override wantsBackup(task: Task): boolean {
-    return this.durations[task.kind].length > 0 && super.wantsBackup(task);
+  protected override needsBackup(task: Task): boolean {
+    return this.durations[task.kind].length > 0 && super.needsBackup(task);
   }
 }
 

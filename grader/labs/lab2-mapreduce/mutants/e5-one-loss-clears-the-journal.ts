@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Coordinator {
-  protected override loseOutput({ map, source }: MissingOutput): void {
+  protected override markOutputLost({ map, source }: MissingOutput): void {
     if (this.maps[map]?.completedBy !== source) return;
     for (const task of this.maps) task.completedBy = undefined;
   }

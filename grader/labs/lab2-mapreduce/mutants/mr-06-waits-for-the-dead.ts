@@ -13,7 +13,7 @@ class Mutant extends Coordinator {
     return false;
   }
 
-  protected override wantsBackup(): boolean {
+  protected override needsBackup(): boolean {
     return false;
   }
 }

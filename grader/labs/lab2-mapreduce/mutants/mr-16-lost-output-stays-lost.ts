@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Coordinator {
-  protected override loseOutput(): void {}
+  protected override markOutputLost(): void {}
 }
 
 export const start = startWithCoordinator(Mutant);

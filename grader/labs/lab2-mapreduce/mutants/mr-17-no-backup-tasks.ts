@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Coordinator {
-  protected override wantsBackup(): boolean {
+  protected override needsBackup(): boolean {
     return false;
   }
 }

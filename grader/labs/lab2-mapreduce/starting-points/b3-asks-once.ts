@@ -18,7 +18,7 @@ export class AskingOnceCoordinator extends Coordinator {
       : () => rpc.call(worker, 'Reduce', { partition: index, sources }, anHour);
   }
 
-  protected override wantsBackup(): boolean {
+  protected override needsBackup(): boolean {
     return false;
   }
 }

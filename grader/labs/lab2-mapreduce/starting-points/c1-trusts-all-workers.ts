@@ -18,9 +18,9 @@ class FirstCoordinator extends Coordinator {
     return false;
   }
 
-  protected override loseOutput(): void {}
+  protected override markOutputLost(): void {}
 
-  protected override wantsBackup(): boolean {
+  protected override needsBackup(): boolean {
     return false;
   }
 }

@@ -7,9 +7,9 @@ import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts
 import { FirstWorker } from './c1-trusts-all-workers.ts';
 
 class FirstCoordinator extends Coordinator {
-  protected override loseOutput(): void {}
+  protected override markOutputLost(): void {}
 
-  protected override wantsBackup(): boolean {
+  protected override needsBackup(): boolean {
     return false;
   }
 }

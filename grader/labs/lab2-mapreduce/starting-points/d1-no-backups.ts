@@ -6,7 +6,7 @@ import { Coordinator } from '../../../../solutions/lab2-mapreduce/coordinator.ts
 import { startWithCoordinator } from '../mutants/shared/start-with.ts';
 
 export class PatientCoordinator extends Coordinator {
-  protected override wantsBackup(): boolean {
+  protected override needsBackup(): boolean {
     return false;
   }
 }

@@ -3,8 +3,8 @@ import { Coordinator, type Task } from '../../../../solutions/lab2-mapreduce/coo
 import { startWithCoordinator } from '../mutants/shared/start-with.ts';
 
 class FirstCoordinator extends Coordinator {
-  protected override wantsBackup(task: Task): boolean {
-    return task.kind === 'map' && super.wantsBackup(task);
+  protected override needsBackup(task: Task): boolean {
+    return task.kind === 'map' && super.needsBackup(task);
   }
 }
 

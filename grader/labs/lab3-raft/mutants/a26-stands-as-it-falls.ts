@@ -15,7 +15,7 @@ class Mutant extends RaftServer {
     this.electionDeadline = deadline;
   }
 
-  protected override async watchForSilence(): Promise<void> {
+  protected override async runElectionTimer(): Promise<void> {
     const { env } = this;
     for (;;) {
       await env.sleep(Math.max(1, this.electionDeadline - env.now()));

@@ -10,10 +10,10 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RaftServer {
-  protected override acceptsLeader(term: Term): boolean {
+  protected override recognizeLeader(term: Term): boolean {
     const { electionDeadline } = this;
     const campaigned = this.votes !== undefined && term === this.currentTerm;
-    const current = super.acceptsLeader(term);
+    const current = super.recognizeLeader(term);
     if (campaigned) this.electionDeadline = electionDeadline;
     return current;
   }

@@ -10,9 +10,9 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RaftServer {
-  protected override acceptsLeader(term: Term): boolean {
+  protected override recognizeLeader(term: Term): boolean {
     if (this.votes && term === this.currentTerm) this.votedFor = null;
-    return super.acceptsLeader(term);
+    return super.recognizeLeader(term);
   }
 }
 

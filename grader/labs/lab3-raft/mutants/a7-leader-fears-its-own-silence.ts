@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RaftServer {
-  protected override async watchForSilence(): Promise<void> {
+  protected override async runElectionTimer(): Promise<void> {
     const { env } = this;
     for (;;) {
       await env.sleep(Math.max(1, this.electionDeadline - env.now()));

@@ -14,7 +14,7 @@ export const declaration = defineMutant({
 export const start = startWithDecisions({
   ...raftDecisions,
   conflictHint: (log) => ({ conflictIndex: lastIndex(log) + 1 }),
-  afterRefusal: (_log, progress, _prev, { conflictIndex = 1 }) => ({
+  rewindProgress: (_log, progress, _prev, { conflictIndex = 1 }) => ({
     ...progress,
     nextIndex: conflictIndex,
   }),

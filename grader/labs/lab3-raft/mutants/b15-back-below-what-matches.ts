@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 
 export const start = startWithDecisions({
   ...raftDecisions,
-  afterRefusal: (_log, progress, prevLogIndex, { conflictIndex = prevLogIndex }) => ({
+  rewindProgress: (_log, progress, prevLogIndex, { conflictIndex = prevLogIndex }) => ({
     ...progress,
     nextIndex: Math.max(1, Math.min(conflictIndex, prevLogIndex)),
   }),

@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 
 export const start = startWithDecisions({
   ...raftDecisions,
-  afterSuccess: ({ nextIndex }, lastSent) => ({
+  advanceProgress: ({ nextIndex }, lastSent) => ({
     nextIndex: Math.max(nextIndex, lastSent + 1),
     matchIndex: lastSent + 1,
   }),

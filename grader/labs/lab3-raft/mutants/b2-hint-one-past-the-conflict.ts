@@ -18,7 +18,7 @@ function pastTheFirst(log: Log, prevLogIndex: Index): { conflictIndex: Index } {
 export const start = startWithDecisions({
   ...raftDecisions,
   conflictHint: pastTheFirst,
-  afterRefusal: (_log, progress, _prev, { conflictIndex = 1 }) => ({
+  rewindProgress: (_log, progress, _prev, { conflictIndex = 1 }) => ({
     ...progress,
     nextIndex: conflictIndex,
   }),

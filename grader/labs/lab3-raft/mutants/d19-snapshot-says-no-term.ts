@@ -16,7 +16,7 @@ class Mutant extends RaftServer {
   protected override onInstallSnapshot(args: InstallSnapshotArgs): InstallSnapshotReply {
     if (args.term <= this.currentTerm) return super.onInstallSnapshot(args);
     const { lastIncludedIndex, lastIncludedTerm, data } = args;
-    if (this.decisions.isNews(lastIncludedIndex, this.commitIndex))
+    if (this.decisions.isNewSnapshot(lastIncludedIndex, this.commitIndex))
       this.install({ lastIncludedIndex, lastIncludedTerm, data });
     return { term: this.currentTerm };
   }

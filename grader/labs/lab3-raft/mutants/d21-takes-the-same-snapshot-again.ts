@@ -13,7 +13,7 @@ class Mutant extends RaftServer {
   override snapshot(index: Index, data: Snapshot['data']): void {
     super.snapshot(index, data);
     if (index > 0 && index === this.log.lastIncludedIndex)
-      this.persist({ snapshot: { ...this.snapshotPosition(), data } });
+      this.persist({ snapshot: { ...this.snapshotMetadata(), data } });
   }
 }
 

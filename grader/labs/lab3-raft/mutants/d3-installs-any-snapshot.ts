@@ -8,4 +8,4 @@ export const declaration = defineMutant({
   rule: 'restore-forward',
 });
 
-export const start = startWithDecisions({ ...raftDecisions, isNews: () => true });
+export const start = startWithDecisions({ ...raftDecisions, isNewSnapshot: () => true });

@@ -25,7 +25,7 @@ const decisions: typeof raftDecisions = {
     while (termAt(log, conflictIndex - 1) === term) conflictIndex--;
     return { conflictIndex };
   },
-  afterRefusal(log, progress, prevLogIndex, { conflictIndex = prevLogIndex }) {
+  rewindProgress(log, progress, prevLogIndex, { conflictIndex = prevLogIndex }) {
     if (prevLogIndex !== progress.nextIndex - 1) return progress;
     const nextIndex = Math.min(conflictIndex, lastIndex(log) + 1);
     return { ...progress, nextIndex: Math.max(nextIndex, progress.matchIndex + 1) };

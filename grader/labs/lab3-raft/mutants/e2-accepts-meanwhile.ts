@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransferableLeadership {
-  override get isLeaving(): boolean {
+  override get isTransferring(): boolean {
     return false;
   }
 }

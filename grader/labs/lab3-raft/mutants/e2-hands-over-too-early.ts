@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransferableLeadership {
-  protected override mayStand(): boolean {
+  protected override hasCaughtUp(): boolean {
     return true;
   }
 }

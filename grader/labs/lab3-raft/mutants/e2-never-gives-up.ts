@@ -12,7 +12,7 @@ export const declaration = defineMutant({
 class Mutant extends TransferableLeadership {
   override async transferTo(successor: NodeId): Promise<void> {
     this.successor = successor;
-    this.askSuccessor();
+    this.sendTimeoutNowIfReady();
   }
 }
 

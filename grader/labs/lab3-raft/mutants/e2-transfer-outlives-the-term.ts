@@ -14,7 +14,7 @@ class Mutant extends ChallengeServer {
   #hasHandedOver = false;
 
   protected override stepDown(): void {
-    this.#hasHandedOver ||= this.leadership?.isLeaving ?? false;
+    this.#hasHandedOver ||= this.leadership?.isTransferring ?? false;
     super.stepDown();
   }
 

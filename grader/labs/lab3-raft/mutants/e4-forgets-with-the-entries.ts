@@ -3,7 +3,7 @@ import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import type { Snapshot } from '../../../../labs/lab3-raft/types.ts';
 import {
   MembershipServer,
-  type PlacedConfiguration,
+  type IndexedConfiguration,
 } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
@@ -13,7 +13,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends MembershipServer {
-  protected override snapshotConfiguration(snapshot: Snapshot | undefined): PlacedConfiguration {
+  protected override snapshotConfiguration(snapshot: Snapshot | undefined): IndexedConfiguration {
     return { ...super.snapshotConfiguration(snapshot), servers: this.servers };
   }
 }

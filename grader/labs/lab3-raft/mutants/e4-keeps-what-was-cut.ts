@@ -2,7 +2,7 @@ import { defineMutant } from '#kit/mutant';
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import {
   MembershipServer,
-  type PlacedConfiguration,
+  type IndexedConfiguration,
 } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
@@ -12,9 +12,9 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends MembershipServer {
-  #last: PlacedConfiguration | undefined;
+  #last: IndexedConfiguration | undefined;
 
-  override get configuration(): PlacedConfiguration {
+  override get configuration(): IndexedConfiguration {
     const newest = super.configuration;
     if (newest.index >= (this.#last?.index ?? 0)) this.#last = newest;
     return this.#last ?? newest;

@@ -2,7 +2,7 @@ import { defineMutant } from '#kit/mutant';
 import { startWith } from '../../../../labs/lab3-raft/node.ts';
 import {
   MembershipServer,
-  type PlacedConfiguration,
+  type IndexedConfiguration,
 } from '../../../../solutions/lab3-raft/membership.ts';
 
 export const declaration = defineMutant({
@@ -12,7 +12,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends MembershipServer {
-  override get configuration(): PlacedConfiguration {
+  override get configuration(): IndexedConfiguration {
     return this.configurationAt(this.commitIndex);
   }
 }

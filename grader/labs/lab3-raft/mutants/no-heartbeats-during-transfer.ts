@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 
 class Mutant extends TransferableLeadership {
   protected override sendTo(peer: NodeId): void {
-    if (!this.isLeaving || peer === this.successor) super.sendTo(peer);
+    if (!this.isTransferring || peer === this.successor) super.sendTo(peer);
   }
 }
 

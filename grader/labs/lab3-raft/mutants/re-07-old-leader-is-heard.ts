@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RaftServer {
-  protected override acceptsLeader(term: Term): boolean {
-    const current = super.acceptsLeader(term);
+  protected override recognizeLeader(term: Term): boolean {
+    const current = super.recognizeLeader(term);
     if (!current) this.resetElectionTimer();
     return current;
   }

@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RaftServer {
-  protected override acceptsLeader(term: Term): boolean {
-    return super.acceptsLeader(Math.max(term, this.currentTerm));
+  protected override recognizeLeader(term: Term): boolean {
+    return super.recognizeLeader(Math.max(term, this.currentTerm));
   }
 }
 

@@ -10,5 +10,5 @@ export const declaration = defineMutant({
 
 export const start = startWithDecisions({
   ...raftDecisions,
-  afterSuccess: (_, lastSent) => ({ matchIndex: lastSent, nextIndex: lastSent + 1 }),
+  advanceProgress: (_, lastSent) => ({ matchIndex: lastSent, nextIndex: lastSent + 1 }),
 });

@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends RaftServer {
-  protected override snapshotPosition(): Omit<Snapshot, 'data'> {
-    return { ...super.snapshotPosition(), lastIncludedTerm: this.currentTerm };
+  protected override snapshotMetadata(): Omit<Snapshot, 'data'> {
+    return { ...super.snapshotMetadata(), lastIncludedTerm: this.currentTerm };
   }
 }
 

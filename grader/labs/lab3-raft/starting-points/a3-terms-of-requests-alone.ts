@@ -19,8 +19,8 @@ export class TermsOfRequestsAlone extends VotesInMemory {
     this.countVotes();
   }
 
-  protected override acceptsLeader(term: Term): boolean {
-    return super.acceptsLeader(Math.max(term, this.currentTerm));
+  protected override recognizeLeader(term: Term): boolean {
+    return super.recognizeLeader(Math.max(term, this.currentTerm));
   }
 }
 

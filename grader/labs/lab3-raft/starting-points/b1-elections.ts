@@ -10,7 +10,7 @@ export class Elections extends OneLife {
   }
 
   protected override onAppendEntries({ term }: AppendEntriesArgs): AppendEntriesReply {
-    const success = this.acceptsLeader(term);
+    const success = this.recognizeLeader(term);
     this.persist();
     return { term: this.currentTerm, success };
   }

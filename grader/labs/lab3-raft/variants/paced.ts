@@ -39,7 +39,7 @@ class PacedLeadership extends MembershipLeadership {
     super(server);
     this.#pace = pace;
     this.#poll(pace.commit, () => super.advanceCommitIndex());
-    this.#poll(pace.transfer, () => super.askSuccessor());
+    this.#poll(pace.transfer, () => super.sendTimeoutNowIfReady());
     this.#poll(pace.send, () => this.#sendNewEntries());
   }
 
@@ -70,8 +70,8 @@ class PacedLeadership extends MembershipLeadership {
     if (!this.#pace.commit) super.advanceCommitIndex();
   }
 
-  protected override askSuccessor(): void {
-    if (!this.#pace.transfer) super.askSuccessor();
+  protected override sendTimeoutNowIfReady(): void {
+    if (!this.#pace.transfer) super.sendTimeoutNowIfReady();
   }
 
   override async confirmLeadership(): Promise<boolean> {
@@ -118,8 +118,8 @@ class PacedServer extends MembershipServer {
     });
   }
 
-  protected override async watchForSilence(): Promise<void> {
-    if (!this.pace.election) return super.watchForSilence();
+  protected override async runElectionTimer(): Promise<void> {
+    if (!this.pace.election) return super.runElectionTimer();
     this.#poll(this.pace.election, () => {
       if (!this.leadership && this.env.now() >= this.electionDeadline) this.startElection();
     });

@@ -10,12 +10,12 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvClerk {
-  protected override askUntil<Reply extends { status: string }>(
+  protected override retryUntil<Reply extends { status: string }>(
     deadline: Millis,
     ask: () => Promise<Reply | undefined>,
   ): Promise<Reply | undefined> {
     let silences = 0;
-    return super.askUntil(deadline, async () => {
+    return super.retryUntil(deadline, async () => {
       const reply = await ask();
       const left = Math.max(0, deadline - this.env.now());
       if (!reply) await this.env.sleep(Math.min(2 ** (silences++ / 2), left));

@@ -10,12 +10,12 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvClerk {
-  protected override async askUntil<Reply extends { status: string }>(
+  protected override async retryUntil<Reply extends { status: string }>(
     deadline: Millis,
     ask: () => Promise<Reply | undefined>,
   ): Promise<Reply | undefined> {
     let tries = 0;
-    return super.askUntil(deadline, async () => {
+    return super.retryUntil(deadline, async () => {
       const reply = await ask();
       if (reply?.status === 'not-leader' && ++tries % this.servers.length === 0)
         await this.env.sleep(80);

@@ -10,15 +10,15 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvClerk {
-  protected override async askUntil<Reply extends { status: string }>(
+  protected override async retryUntil<Reply extends { status: string }>(
     deadline: Millis,
     ask: () => Promise<Reply | undefined>,
   ): Promise<Reply | undefined> {
     let isUnknown = false;
-    const reply = await super.askUntil(deadline, async () => {
+    const reply = await super.retryUntil(deadline, async () => {
       const one = await ask();
       isUnknown = one?.status === 'unknown';
-      // `askUntil` retries on `unknown`, so substitute a status that makes it stop.
+      // `retryUntil` retries on `unknown`, so substitute a status that makes it stop.
       return isUnknown ? { ...(one as Reply), status: 'given-up' } : one;
     });
     return isUnknown ? undefined : reply;

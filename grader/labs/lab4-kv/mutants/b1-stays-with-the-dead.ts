@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 
 class Mutant extends KvClerk {
   tries = 0;
-  protected override askNext(): void {
-    if (++this.tries % 20 === 0) super.askNext();
+  protected override advanceTarget(): void {
+    if (++this.tries % 20 === 0) super.advanceTarget();
   }
 }
 

@@ -10,13 +10,13 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvClerk {
-  protected override async askUntil<Reply extends { status: string }>(
+  protected override async retryUntil<Reply extends { status: string }>(
     deadline: Millis,
     ask: () => Promise<Reply | undefined>,
   ): Promise<Reply | undefined> {
     let tries = 0;
     const givenUp = { status: 'given-up' } as Reply;
-    return super.askUntil(deadline, async () => (++tries > 1000 ? givenUp : ask()));
+    return super.retryUntil(deadline, async () => (++tries > 1000 ? givenUp : ask()));
   }
 }
 

@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvClerk {
-  protected override tryOptions(): { timeout: number } {
+  protected override attemptOptions(): { timeout: number } {
     return { timeout: 700 };
   }
 }

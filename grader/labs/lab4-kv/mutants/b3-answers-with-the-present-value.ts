@@ -22,7 +22,7 @@ class Mutant extends KvSessions {
     return super.answerRequest(state, request);
   }
   key = '';
-  protected override replyAgain(_: SessionRecord, state: KvData): ClientRequestReply {
+  protected override replyToDuplicate(_: SessionRecord, state: KvData): ClientRequestReply {
     return { status: 'ok', answer: kv.read(state, this.key) };
   }
 }

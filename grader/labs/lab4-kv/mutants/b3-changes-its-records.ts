@@ -13,8 +13,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvSessions {
-  override useSession(state: KvData, record: SessionRecord): KvData {
-    return super.useSession(state, Object.assign(this.findSession(state, record) ?? {}, record));
+  override touchSession(state: KvData, record: SessionRecord): KvData {
+    return super.touchSession(state, Object.assign(this.findSession(state, record) ?? {}, record));
   }
 }
 

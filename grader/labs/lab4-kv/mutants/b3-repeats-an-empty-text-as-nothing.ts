@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvSessions {
-  protected override replyAgain({ answer }: SessionRecord): ClientRequestReply {
+  protected override replyToDuplicate({ answer }: SessionRecord): ClientRequestReply {
     return { status: 'ok', answer: answer || null };
   }
 }

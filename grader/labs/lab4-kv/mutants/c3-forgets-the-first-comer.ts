@@ -13,10 +13,10 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvSessions {
-  override useSession(state: KvData, record: SessionRecord): KvData {
+  override touchSession(state: KvData, record: SessionRecord): KvData {
     const place = state.sessions.findIndex(({ clientId }) => clientId === record.clientId);
     return place < 0
-      ? super.useSession(state, record)
+      ? super.touchSession(state, record)
       : { ...state, sessions: state.sessions.with(place, record) };
   }
 }

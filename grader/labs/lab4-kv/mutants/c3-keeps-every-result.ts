@@ -14,13 +14,13 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvSessions {
-  override useSession(state: KvData, record: SessionRecord): KvData {
+  override touchSession(state: KvData, record: SessionRecord): KvData {
     const old: (SessionRecord & { results?: Answer[] }) | undefined = this.findSession(
       state,
       record,
     );
     const longer = { ...record, results: [...(old?.results ?? []), record.answer] };
-    return super.useSession(state, longer);
+    return super.touchSession(state, longer);
   }
 }
 

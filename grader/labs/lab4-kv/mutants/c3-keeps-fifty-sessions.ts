@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvSessions {
-  override keptSessions(sessions: readonly SessionRecord[]): readonly SessionRecord[] {
+  override evictOldest(sessions: readonly SessionRecord[]): readonly SessionRecord[] {
     return sessions.slice(-50);
   }
 }

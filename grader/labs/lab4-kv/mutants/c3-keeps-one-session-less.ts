@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends KvSessions {
-  override keptSessions(sessions: readonly SessionRecord[]): readonly SessionRecord[] {
+  override evictOldest(sessions: readonly SessionRecord[]): readonly SessionRecord[] {
     return sessions.slice(1 - MAX_SESSIONS);
   }
 }

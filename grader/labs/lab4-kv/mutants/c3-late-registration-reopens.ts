@@ -16,8 +16,8 @@ export const declaration = defineMutant({
 class Clerk extends KvClerk {
   protected override async register(deadline: Millis): Promise<void> {
     const args = { id: this.env.random() };
-    const reply = await this.askUntil(deadline, () =>
-      this.env.rpc.call(this.targetId, 'RegisterClient', args, this.tryOptions(deadline)),
+    const reply = await this.retryUntil(deadline, () =>
+      this.env.rpc.call(this.targetId, 'RegisterClient', args, this.attemptOptions(deadline)),
     );
     if (reply?.status === 'ok') [this.clientId, this.sequenceNum] = [reply.clientId, 0];
   }

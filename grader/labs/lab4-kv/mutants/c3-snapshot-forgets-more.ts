@@ -17,7 +17,7 @@ export const declaration = defineMutant({
 });
 
 class Sessions extends KvSessions {
-  override keptSessions(sessions: readonly SessionRecord[]): readonly SessionRecord[] {
+  override evictOldest(sessions: readonly SessionRecord[]): readonly SessionRecord[] {
     return sessions.slice(-30);
   }
 }

@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 
 class Mutant extends ReadIndexServer {
   protected override async askRaft(): Promise<Index | undefined> {
-    const { status } = await this.commitEmptyCommand();
+    const { status } = await this.commitNoOp();
     return status === 'applied' ? super.askRaft() : undefined;
   }
 }

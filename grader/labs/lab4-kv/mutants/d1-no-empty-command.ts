@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends ReadIndexServer {
-  protected override async commitEmptyCommand(): Promise<Submitted> {
+  protected override async commitNoOp(): Promise<Submitted> {
     return { status: 'unknown' };
   }
 }

@@ -12,8 +12,8 @@ export const declaration = defineMutant({
 class Mutant extends ReadIndexServer {
   committed: Submitted | undefined;
 
-  protected override async commitEmptyCommand(): Promise<Submitted> {
-    const submitted = this.committed ?? (await super.commitEmptyCommand());
+  protected override async commitNoOp(): Promise<Submitted> {
+    const submitted = this.committed ?? (await super.commitNoOp());
     if (submitted.status === 'applied') this.committed = submitted;
     return submitted;
   }

@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 
 class Mutant extends ReadIndexServer {
   protected override async onReadIndex(): Promise<{ index: Index | null }> {
-    await this.commitEmptyCommand();
+    await this.commitNoOp();
     return super.onReadIndex();
   }
 }

@@ -11,9 +11,9 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends ReadIndexServer {
-  protected override async readCopy(key: Key, seen: Index): Promise<ClientRequestReply> {
-    await this.commitEmptyCommand();
-    return super.readCopy(key, seen);
+  protected override async readLocally(key: Key, seen: Index): Promise<ClientRequestReply> {
+    await this.commitNoOp();
+    return super.readLocally(key, seen);
   }
 }
 

@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 
 class Mutant extends ReadIndexServer {
   // Calling `super` keeps this mutant out of `npm run fix`, where clerks don't use sessions.
-  protected override async readCopy(key: Key): Promise<ClientRequestReply> {
+  protected override async readLocally(key: Key): Promise<ClientRequestReply> {
     return super.read(key);
   }
 }

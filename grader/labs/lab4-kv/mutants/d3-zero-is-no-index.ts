@@ -11,8 +11,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends ReadIndexServer {
-  protected override readCopy(key: Key, seen: Index): Promise<ClientRequestReply> {
-    return seen ? super.readCopy(key, seen) : this.read(key);
+  protected override readLocally(key: Key, seen: Index): Promise<ClientRequestReply> {
+    return seen ? super.readLocally(key, seen) : this.read(key);
   }
 }
 

@@ -16,7 +16,7 @@ export class KeepsAllSessions extends KvSessions {
     const { clientId } = session;
     return super.findSession(state, session) ?? { clientId, sequenceNum: 0, answer: null };
   }
-  override keptSessions(sessions: readonly SessionRecord[]): readonly SessionRecord[] {
+  override evictOldest(sessions: readonly SessionRecord[]): readonly SessionRecord[] {
     return sessions;
   }
 }

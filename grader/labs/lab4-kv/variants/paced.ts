@@ -94,13 +94,13 @@ export function startWithPace(pace: Pace): Start {
   }
 
   class PacedClerk extends SessionClerk {
-    protected override async askUntil<Reply extends { status: string }>(
+    protected override async retryUntil<Reply extends { status: string }>(
       deadline: Millis,
       ask: () => Promise<Reply | undefined>,
     ): Promise<Reply | undefined> {
       const { env, servers } = this;
       let tries = 0;
-      return super.askUntil(deadline, async () => {
+      return super.retryUntil(deadline, async () => {
         const hasTriedAll = tries > 0 && tries % servers.length === 0;
         tries++;
         if (pace.retry && hasTriedAll) await env.sleep(Math.min(pace.retry, deadline - env.now()));

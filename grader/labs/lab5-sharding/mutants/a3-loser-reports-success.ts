@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Configs {
-  protected override hasDecided({ status }: Outcome): boolean {
+  protected override hasWon({ status }: Outcome): boolean {
     return status === 'ok';
   }
 }

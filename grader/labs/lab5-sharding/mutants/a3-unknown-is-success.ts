@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Configs {
-  protected override hasDecided(outcome: Outcome): boolean {
+  protected override hasWon(outcome: Outcome): boolean {
     return outcome.status !== 'ok' || outcome.answer === null;
   }
 }

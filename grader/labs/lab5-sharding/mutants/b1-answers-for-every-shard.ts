@@ -13,7 +13,7 @@ export const declaration = defineMutant({
 class Mutant extends ShardGroup {
   protected override answerRequest(request: ClientRequestArgs) {
     const shard = shardOf(request.operation.key);
-    if (!this.holdings[shard]) this.hold(shard, { num: 0, state: kv.empty, isFrozen: false });
+    if (!this.holdings[shard]) this.setHolding(shard, { num: 0, state: kv.empty, isFrozen: false });
     return super.answerRequest(request);
   }
 }

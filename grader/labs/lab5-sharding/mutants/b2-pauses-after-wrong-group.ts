@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 class Mutant extends RoutedClerk {
   protected override async route(...asked: Parameters<RoutedClerk['route']>) {
     const reply = await super.route(...asked);
-    if (reply && this.isMapDoubtful) await this.env.sleep(50);
+    if (reply && this.needsFreshMap) await this.env.sleep(50);
     return reply;
   }
 }

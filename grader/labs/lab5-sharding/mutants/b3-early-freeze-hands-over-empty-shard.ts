@@ -18,7 +18,7 @@ class Mutant extends ShardGroup {
   protected override applyStep(command: StepCommand): Plain {
     const { step, shard, num } = command;
     if (step === 'freeze' && !this.holdings[shard])
-      this.hold(shard, { num, state: this.store.empty, isFrozen: true });
+      this.setHolding(shard, { num, state: this.store.empty, isFrozen: true });
     return super.applyStep(command);
   }
 }

@@ -13,8 +13,8 @@ class Mutant extends RoutedClerk {
   readonly names = new Map<string, string>();
   protected override async route(...asked: Parameters<RoutedClerk['route']>) {
     const [shard, place, method, args, timeout] = asked;
-    if (this.isMapDoubtful) await this.readMap(this.env.now() + timeout);
-    this.isMapDoubtful = false;
+    if (this.needsFreshMap) await this.readMap(this.env.now() + timeout);
+    this.needsFreshMap = false;
     const owner = `${shard} ${this.configs.newest.shards[shard]}`;
     if (method === 'RegisterClient') {
       const reply = await super.route(...asked);

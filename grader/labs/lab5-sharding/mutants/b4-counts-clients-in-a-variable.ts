@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 class Mutant extends ShardGroup {
   protected clients = 0;
 
-  protected override nameClient(): string {
+  protected override createClientId(): string {
     return `${this.id}/${++this.clients}`;
   }
 }

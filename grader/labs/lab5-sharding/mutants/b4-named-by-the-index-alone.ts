@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends ShardGroup {
-  protected override nameClient(index: number): string {
+  protected override createClientId(index: number): string {
     return `${index}`;
   }
 }

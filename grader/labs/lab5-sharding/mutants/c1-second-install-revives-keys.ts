@@ -16,7 +16,7 @@ class Mutant extends ShardGroup {
       const [old, current] = [command.state, held.state] as ({
         data: Record<string, string>;
       } | null)[];
-      this.hold(command.shard, {
+      this.setHolding(command.shard, {
         ...held,
         state: { ...current, data: { ...old?.data, ...current?.data } },
       });

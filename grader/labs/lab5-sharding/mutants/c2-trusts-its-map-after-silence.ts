@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 class Mutant extends RoutedClerk {
   protected override async route(...asked: Parameters<RoutedClerk['route']>) {
     const reply = await super.route(...asked);
-    if (!reply) this.isMapDoubtful = false;
+    if (!reply) this.needsFreshMap = false;
     return reply;
   }
 }

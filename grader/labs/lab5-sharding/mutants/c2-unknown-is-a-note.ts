@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 
 class Mutant extends Configs {
   override async hasMoved(num: number): Promise<boolean> {
-    const [isThere, outcome] = await Promise.all([super.hasMoved(num), this.question]);
+    const [isThere, outcome] = await Promise.all([super.hasMoved(num), this.pendingRead]);
     return isThere || outcome?.status === 'unknown';
   }
 }

@@ -9,9 +9,11 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransactionalClerk {
-  protected override async tell(...told: Parameters<TransactionalClerk['tell']>): Promise<void> {
+  protected override async sendDecision(
+    ...told: Parameters<TransactionalClerk['sendDecision']>
+  ): Promise<void> {
     const [id, , commit] = told;
-    if (commit || this.obstacle?.id === id) await super.tell(...told);
+    if (commit || this.blockingLock?.id === id) await super.sendDecision(...told);
   }
 }
 

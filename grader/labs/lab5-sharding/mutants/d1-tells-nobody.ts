@@ -11,13 +11,13 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransactionalClerk {
-  protected override async tell(
+  protected override async sendDecision(
     id: TransactionId,
     shard: Shard,
     commit: boolean,
     deadline: Millis,
   ): Promise<void> {
-    if (this.obstacle?.id === id) await super.tell(id, shard, commit, deadline);
+    if (this.blockingLock?.id === id) await super.sendDecision(id, shard, commit, deadline);
   }
 }
 

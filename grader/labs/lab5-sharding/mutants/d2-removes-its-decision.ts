@@ -10,8 +10,10 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransactionalClerk {
-  protected override async tell(...told: Parameters<TransactionalClerk['tell']>): Promise<void> {
-    await super.tell(...told);
+  protected override async sendDecision(
+    ...told: Parameters<TransactionalClerk['sendDecision']>
+  ): Promise<void> {
+    await super.sendDecision(...told);
     await this.directory.call({ op: 'put', key: decisionKey(told[0]), value: null });
   }
 }

@@ -12,13 +12,13 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransactionalClerk {
-  protected override tell(
+  protected override sendDecision(
     id: TransactionId,
     shard: Shard,
     commit: boolean,
     deadline: Millis,
   ): Promise<void> {
-    return super.tell(id, shard, commit && id.startsWith(`${this.name}#`), deadline);
+    return super.sendDecision(id, shard, commit && id.startsWith(`${this.name}#`), deadline);
   }
 }
 

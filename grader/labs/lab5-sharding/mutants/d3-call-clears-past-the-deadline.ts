@@ -14,7 +14,7 @@ class Mutant extends TransactionalClerk {
   ) {
     const reply = await this.askOwner(shard, place, method, { ...args, shard }, timeout);
     const { by } = (reply ?? {}) as { readonly by?: string };
-    if (by !== undefined) await this.respectLock(by, shard, Infinity);
+    if (by !== undefined) await this.abortIfOverdue(by, shard, Infinity);
     return reply;
   }
 }

@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransactionalClerk {
-  protected override respectLock(id: string, shard: number): Promise<void> {
-    return super.respectLock(id, shard, Infinity);
+  protected override abortIfOverdue(id: string, shard: number): Promise<void> {
+    return super.abortIfOverdue(id, shard, Infinity);
   }
 }
 

@@ -14,7 +14,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends LockingStore {
-  protected override isOver({ decided }: LockingState, id: string): boolean {
+  protected override isDecided({ decided }: LockingState, id: string): boolean {
     const { clerk, number } = parseId(id);
     return number === decided[clerk];
   }

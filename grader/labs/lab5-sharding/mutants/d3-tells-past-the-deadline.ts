@@ -9,8 +9,10 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransactionalClerk {
-  protected override tell(...[id, shard, commit]: Parameters<TransactionalClerk['tell']>) {
-    return super.tell(id, shard, commit, Infinity);
+  protected override sendDecision(
+    ...[id, shard, commit]: Parameters<TransactionalClerk['sendDecision']>
+  ) {
+    return super.sendDecision(id, shard, commit, Infinity);
   }
 }
 

@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransactionalClerk {
-  protected override async respectLock(): Promise<void> {}
+  protected override async abortIfOverdue(): Promise<void> {}
 }
 
 export const start = startWithTransactionClerk(Mutant);

@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends LockingStore {
-  protected override isOver(): boolean {
+  protected override isDecided(): boolean {
     return false;
   }
 }

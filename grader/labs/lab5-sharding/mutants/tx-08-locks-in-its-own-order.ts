@@ -15,7 +15,7 @@ class Mutant extends TransactionalClerk {
     return [...new Set(operations.map(({ key }) => shardOf(key)))];
   }
 
-  protected override async respectLock(): Promise<void> {}
+  protected override async abortIfOverdue(): Promise<void> {}
 }
 
 export const start = startWithTransactionClerk(Mutant);

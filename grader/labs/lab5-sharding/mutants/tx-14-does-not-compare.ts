@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransactionalClerk {
-  protected override areMet(): boolean {
+  protected override areConditionsMet(): boolean {
     return true;
   }
 }

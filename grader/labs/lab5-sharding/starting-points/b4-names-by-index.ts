@@ -9,7 +9,7 @@ import { partsWithoutDelete } from './b5-keeps-what-it-gave-away.ts';
 import { decisionsWithoutNumbers } from './c1-knows-no-numbers.ts';
 
 export class IndexNamingGroup extends ShardGroup {
-  protected override nameClient(index: number): string {
+  protected override createClientId(index: number): string {
     return `${index}`;
   }
 }

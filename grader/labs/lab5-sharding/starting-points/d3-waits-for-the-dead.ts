@@ -9,12 +9,12 @@ import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transact
 import { LockKeepingGroup, partsWithoutMovingLocks } from './d4-locks-stay-behind.ts';
 
 export class PatientClerk extends TransactionalClerk {
-  protected override async respectLock(): Promise<void> {}
+  protected override async abortIfOverdue(): Promise<void> {}
 }
 
 /** Assumes that a prepare request never arrives after its transaction has ended. */
 class ForgetfulStore extends LockingStore {
-  protected override isOver(): boolean {
+  protected override isDecided(): boolean {
     return false;
   }
 }

@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Copy {
-  protected override replaces(change: Change, old: Write): boolean {
+  protected override supersedes(change: Change, old: Write): boolean {
     if (change.kind === 'put') return true;
     if (change.kind !== 'remove' || !('value' in old.change)) return false;
     return !change.value || old.change.value === change.value;

@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Copy {
-  override findEnded(change: Change): WriteId[] {
-    return super.findEnded(change).slice(0, 128);
+  override findSuperseded(change: Change): WriteId[] {
+    return super.findSuperseded(change).slice(0, 128);
   }
 }
 

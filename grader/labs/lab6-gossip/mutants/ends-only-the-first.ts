@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Copy {
-  override findEnded(change: Change): WriteId[] {
-    const old = this.liveWrites(change.key).find((one) => this.replaces(change, one));
+  override findSuperseded(change: Change): WriteId[] {
+    const old = this.liveWrites(change.key).find((one) => this.supersedes(change, one));
     return old ? [idOf(old)] : [];
   }
 }

@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 class Mutant extends Copy {
   override apply(write: Write): void {
     const { key, kind } = write.change;
-    const kept = this.liveWrites(key).filter((old) => !this.isEndedBy(old, write));
+    const kept = this.liveWrites(key).filter((old) => !this.isSupersededBy(old, write));
     const [text] = this.listValues([write.change]);
     const isListed = this.listValues(kept.map(({ change }) => change)).some((one) => one === text);
     this.live.set(key, kind === 'remove' || isListed ? kept : [...kept, write]);

@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends GossipReplica {
-  protected override readonly batchTime: Millis = 1500;
+  protected override readonly batchDelay: Millis = 1500;
 }
 
 export const start = startWithReplica(Mutant);

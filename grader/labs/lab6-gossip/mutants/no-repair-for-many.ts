@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends DirectReplica {
-  protected override readonly batchTime: Millis = 1000;
+  protected override readonly batchDelay: Millis = 1000;
 
   protected override async repair(): Promise<void> {
     if (this.replicas.length <= 10) await super.repair();

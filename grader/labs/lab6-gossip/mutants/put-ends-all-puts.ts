@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Copy {
-  protected override isEndedBy(old: Write, write: Write): boolean {
+  protected override isSupersededBy(old: Write, write: Write): boolean {
     return write.change.kind === 'put' || write.ends.includes(idOf(old));
   }
 }

@@ -10,8 +10,8 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Copy {
-  protected override isEndedBy(old: Write, write: Write): boolean {
-    if (write.change.kind === 'remove') return this.replaces(write.change, old);
+  protected override isSupersededBy(old: Write, write: Write): boolean {
+    if (write.change.kind === 'remove') return this.supersedes(write.change, old);
     return write.ends.includes(idOf(old));
   }
 }

@@ -11,7 +11,7 @@ export const declaration = defineMutant({
 class Mutant extends GossipReplica {
   protected override async repair(): Promise<void> {
     for (let turn = 0; ; turn++) {
-      await this.env.sleep(this.repairTime * 1.3 ** turn);
+      await this.env.sleep(this.repairInterval * 1.3 ** turn);
       this.send(this.choosePeer(turn), { kind: 'have', vector: this.vector });
     }
   }

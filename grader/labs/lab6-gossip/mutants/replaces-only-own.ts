@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends Copy {
-  protected override isEndedBy(old: Write, write: Write): boolean {
+  protected override isSupersededBy(old: Write, write: Write): boolean {
     if (write.change.kind === 'put') return old.origin === write.origin;
     return write.ends.includes(idOf(old));
   }

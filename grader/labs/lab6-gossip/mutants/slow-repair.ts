@@ -10,7 +10,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends GossipReplica {
-  protected override readonly repairTime: Millis = 3000;
+  protected override readonly repairInterval: Millis = 3000;
 }
 
 export const start = startWithReplica(Mutant);

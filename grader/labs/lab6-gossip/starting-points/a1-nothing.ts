@@ -8,7 +8,7 @@ class Student extends Copy {
     return todo('A1');
   }
 
-  override findEnded(): never {
+  override findSuperseded(): never {
     return todo('A1');
   }
 }

@@ -5,11 +5,11 @@ import { Copy, type WriteId } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from '../mutants/shared/start-with.ts';
 
 class Student extends Copy {
-  override findEnded(change: Change): WriteId[] {
+  override findSuperseded(change: Change): WriteId[] {
     if (change.kind === 'increment') return todo('B1');
     if (change.kind === 'put') return todo('B2');
     if (change.kind === 'remove') return todo('B3');
-    return super.findEnded(change);
+    return super.findSuperseded(change);
   }
 }
 

@@ -5,10 +5,10 @@ import { Copy, type WriteId } from '../../../../solutions/lab6-gossip/merge.ts';
 import { startWithCopy } from '../mutants/shared/start-with.ts';
 
 class Student extends Copy {
-  override findEnded(change: Change): WriteId[] {
+  override findSuperseded(change: Change): WriteId[] {
     if (change.kind === 'put') return todo('B2');
     if (change.kind === 'remove') return todo('B3');
-    return super.findEnded(change);
+    return super.findSuperseded(change);
   }
 }
 

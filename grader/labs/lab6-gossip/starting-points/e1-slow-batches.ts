@@ -4,7 +4,7 @@ import { GossipReplica } from '../../../../solutions/lab6-gossip/gossip.ts';
 import { startWithReplica } from '../mutants/shared/start-with.ts';
 
 class Student extends GossipReplica {
-  protected override readonly batchTime: Millis = 300;
+  protected override readonly batchDelay: Millis = 300;
 }
 
 export const start = startWithReplica(Student);

@@ -1,6 +1,10 @@
 import { defineMutant } from '#kit/mutant';
 import type { Key } from '../../../../labs/lab7-project/types.ts';
-import { QuorumRegister, type Copy, NOTHING } from '../../../../solutions/lab7-project/register.ts';
+import {
+  QuorumRegister,
+  type Copy,
+  EMPTY_COPY,
+} from '../../../../solutions/lab7-project/register.ts';
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
@@ -13,7 +17,7 @@ class Mutant extends QuorumRegister {
   private readonly copies = new Map<Key, Copy>();
 
   protected override load(key: Key): Copy {
-    return this.copies.get(key) ?? NOTHING;
+    return this.copies.get(key) ?? EMPTY_COPY;
   }
 
   protected override save(key: Key, copy: Copy): void {

@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends MultiPaxos {
-  protected override countLife(): number {
+  protected override incrementIncarnation(): number {
     return 1;
   }
 }

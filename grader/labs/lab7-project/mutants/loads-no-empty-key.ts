@@ -1,6 +1,10 @@
 import { defineMutant } from '#kit/mutant';
 import type { Key } from '../../../../labs/lab7-project/types.ts';
-import { NOTHING, QuorumRegister, type Copy } from '../../../../solutions/lab7-project/register.ts';
+import {
+  EMPTY_COPY,
+  QuorumRegister,
+  type Copy,
+} from '../../../../solutions/lab7-project/register.ts';
 import { startWithRegister } from './shared/start-with.ts';
 
 export const declaration = defineMutant({
@@ -13,7 +17,7 @@ class Mutant extends QuorumRegister {
   readonly #savedKeys = new Set<Key>();
 
   protected override load(key: Key): Copy {
-    return key || this.#savedKeys.has(key) ? super.load(key) : NOTHING;
+    return key || this.#savedKeys.has(key) ? super.load(key) : EMPTY_COPY;
   }
 
   protected override save(key: Key, copy: Copy): void {

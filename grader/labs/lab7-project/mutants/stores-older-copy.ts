@@ -9,7 +9,7 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends QuorumRegister {
-  protected override replacesOwn(): boolean {
+  protected override isNewerThanStored(): boolean {
     return true;
   }
 }

@@ -26,7 +26,7 @@ const MUTANT = `import { RpcClient } from '#course/solutions/lab1-rpc/client.ts'
   import { startWithClient } from '#course/grader/labs/lab1-rpc/mutants/shared/start-with.ts';
   export const declaration = { killers: ['unmet'] };
   export const start = startWithClient(class extends RpcClient {
-    mayAskAgain(call) { return call.tries < 1; } });`;
+    shouldRetry(call) { return call.tries < 1; } });`;
 /**
  * Scenario code that drops the first request. The solution's call still returns a value, but the
  * mutant's call doesn't.

@@ -3,7 +3,7 @@ import { startWithClerk } from '../../../labs/lab4-kv/mutants/shared/start-with.
 import { SessionClerk } from '../../../../solutions/lab4-kv/reads.ts';
 
 class Clerk extends SessionClerk {
-  askNext() {
+  advanceTarget() {
     const others = [...this.servers.keys()].filter((i) => i !== this.target);
     this.target = others[Math.floor(this.env.random() * others.length)];
   }

@@ -4,7 +4,7 @@ import type { RaftEnv } from '../../../../labs/lab3-raft/types.ts';
 import { RaftServer } from '../../../../solutions/lab3-raft/raft-server.ts';
 
 class ScriptedServer extends RaftServer {
-  protected override async watchForSilence(): Promise<void> {}
+  protected override async runElectionTimer(): Promise<void> {}
 
   timeOut(): void {
     this.startElection();

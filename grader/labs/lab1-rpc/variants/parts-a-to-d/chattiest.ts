@@ -18,8 +18,8 @@ import { AtMostOnceServer } from '../../../../../solutions/lab1-rpc/server.ts';
  * Returns the delay before a retry. The first three requests go out within a millisecond, and the
  * rest stay just under the limit of 40 requests in nine seconds.
  */
-const choosePause = (attempt: number, draw: number): Millis =>
-  attempt < 2 ? 0.2 : 240 + 60 * draw;
+const choosePause = (attempt: number, jitter: number): Millis =>
+  attempt < 2 ? 0.2 : 240 + 60 * jitter;
 
 /** Announces each message with a note, and sends each reply twice. */
 function withNotes<E extends Pick<ClientEnv, 'net'>>(env: E): E {
@@ -32,14 +32,14 @@ function withNotes<E extends Pick<ClientEnv, 'net'>>(env: E): E {
 }
 
 class Client extends RpcClient {
-  protected override nextPause(attempt: number, _patience: Millis, draw: number): Millis {
-    return choosePause(attempt, draw);
+  protected override nextPause(attempt: number, _timeout: Millis, jitter: number): Millis {
+    return choosePause(attempt, jitter);
   }
 }
 
 class DurableClient extends DurableRpcClient {
-  protected override nextPause(attempt: number, _patience: Millis, draw: number): Millis {
-    return choosePause(attempt, draw);
+  protected override nextPause(attempt: number, _timeout: Millis, jitter: number): Millis {
+    return choosePause(attempt, jitter);
   }
 }
 

@@ -17,8 +17,8 @@ class Client extends RpcClient {
   readonly #probed = new Set<NodeId>();
 
   /** A4: retries need no jitter in "a call's first half second". */
-  protected override nextPause(attempt: number, patience: Millis, draw: number): Millis {
-    return attempt < 4 ? 32 * 2 ** attempt : super.nextPause(attempt - 4, patience, draw);
+  protected override nextPause(attempt: number, timeout: Millis, jitter: number): Millis {
+    return attempt < 4 ? 32 * 2 ** attempt : super.nextPause(attempt - 4, timeout, jitter);
   }
 
   /** The pending calls to a server, starting with the least recently sent. */
@@ -27,7 +27,7 @@ class Client extends RpcClient {
     return calls.toSorted((a, b) => a.lastTry - b.lastTry);
   }
 
-  protected override async ask(call: OpenCall): Promise<void> {
+  protected override async sendWithRetries(call: OpenCall): Promise<void> {
     const { to } = call;
     this.send(call);
     if (this.#probed.has(to)) return;
@@ -40,7 +40,7 @@ class Client extends RpcClient {
     this.#probed.delete(to);
   }
 
-  protected override learnFrom(answered: OpenCall): void {
+  protected override updateTimeout(answered: OpenCall): void {
     for (const call of this.#listCalls(answered.to))
       if (call !== answered && call.lastTry < this.env.now() - 250) this.send(call);
   }

@@ -28,13 +28,13 @@ async function askSlowly(env: ClientEnv, isOpen: () => boolean, send: () => void
 }
 
 class Client extends RpcClient {
-  protected override ask(call: OpenCall): Promise<void> {
+  protected override sendWithRetries(call: OpenCall): Promise<void> {
     return askSlowly(this.env, this.isOpen.bind(this, call), this.send.bind(this, call));
   }
 }
 
 class DurableClient extends DurableRpcClient {
-  protected override ask(call: OpenCall): Promise<void> {
+  protected override sendWithRetries(call: OpenCall): Promise<void> {
     return askSlowly(this.env, this.isOpen.bind(this, call), this.send.bind(this, call));
   }
 

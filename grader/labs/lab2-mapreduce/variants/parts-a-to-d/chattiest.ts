@@ -18,7 +18,7 @@ class EagerCoordinator extends Coordinator {
   }
 
   /** As in the paper, idle workers start backups as soon as no task is waiting. */
-  protected override wantsBackup({ attempts }: Task): boolean {
+  protected override needsBackup({ attempts }: Task): boolean {
     return attempts.size === 1;
   }
 }

@@ -23,7 +23,7 @@ class SlowCoordinator extends Coordinator {
   }
 
   /** D1: "The time limit leaves room to wait for the length of one task, but not two." */
-  protected override wantsBackup({ kind, attempts }: Task): boolean {
+  protected override needsBackup({ kind, attempts }: Task): boolean {
     const durations = this.durations[kind];
     const median = durations.toSorted((a, b) => a - b)[Math.floor(durations.length / 2)] ?? 0;
     const age = this.env.now() - Math.min(...attempts.values());

@@ -63,10 +63,10 @@ class PatientLeadership extends MembershipLeadership {
   }
 
   /** E2: "It may give up sooner if `TimeoutNow` goes unanswered for a heartbeat interval." */
-  protected override askSuccessor(): void {
+  protected override sendTimeoutNowIfReady(): void {
     const { env } = this.server;
     const { successor, term } = this;
-    if (successor === undefined || !this.mayStand(successor)) return;
+    if (successor === undefined || !this.hasCaughtUp(successor)) return;
     env.spawn('TimeoutNow', async () => {
       const args = { term, leaderId: env.id };
       if (!(await env.rpc.call(successor, 'TimeoutNow', args, { timeout: HEARTBEAT_INTERVAL })))
@@ -86,8 +86,8 @@ const decisions: Decisions = {
     const startsLog = hint.conflictIndex === log.lastIncludedIndex + 1;
     return startsLog && hint.conflictTerm !== undefined ? { ...hint, conflictIndex: 1 } : hint;
   },
-  afterRefusal(log, progress, prevLogIndex, hint) {
-    const after = raftDecisions.afterRefusal(log, progress, prevLogIndex, hint);
+  rewindProgress(log, progress, prevLogIndex, hint) {
+    const after = raftDecisions.rewindProgress(log, progress, prevLogIndex, hint);
     const first = log.lastIncludedIndex + 1;
     const skipsFirst = after.nextIndex < first && first < progress.nextIndex;
     return skipsFirst ? { ...after, nextIndex: first } : after;
@@ -116,12 +116,12 @@ class SilentServer extends MembershipServer {
     rpc.handle('PreVote', (args) => this.onPreVote(args));
     rpc.handle('TimeoutNow', (args) => this.onTimeoutNow(args));
     this.resetElectionTimer();
-    this.env.spawn('election timer', () => this.watchForSilence());
+    this.env.spawn('election timer', () => this.runElectionTimer());
     return this;
   }
 
-  protected override acceptsLeader(term: Term): boolean {
-    const isCurrent = super.acceptsLeader(term);
+  protected override recognizeLeader(term: Term): boolean {
+    const isCurrent = super.recognizeLeader(term);
     if (isCurrent) this.#stickyUntil = this.electionDeadline;
     return isCurrent;
   }

@@ -14,10 +14,10 @@ const literal: typeof raftDecisions = {
     prevLogIndex < log.lastIncludedIndex
       ? { conflictIndex: log.lastIncludedIndex + 1 }
       : raftDecisions.conflictHint(log, prevLogIndex),
-  afterRefusal(log, progress, prevLogIndex, hint) {
+  rewindProgress(log, progress, prevLogIndex, hint) {
     const { conflictTerm, conflictIndex = 0 } = hint;
     const isForward = conflictTerm === undefined && conflictIndex > prevLogIndex + 1;
-    if (!isForward) return raftDecisions.afterRefusal(log, progress, prevLogIndex, hint);
+    if (!isForward) return raftDecisions.rewindProgress(log, progress, prevLogIndex, hint);
     const nextIndex = Math.min(conflictIndex, lastIndex(log) + 1);
     return { ...progress, nextIndex: Math.max(nextIndex, progress.nextIndex) };
   },

@@ -33,9 +33,9 @@ class Variant extends RaftServer {
   }
 
   /** Stops deferring saves if another server wins this term during the wait. */
-  protected override acceptsLeader(term: number): boolean {
+  protected override recognizeLeader(term: number): boolean {
     if (term === this.#undecided) this.#undecided = 0;
-    return super.acceptsLeader(term);
+    return super.recognizeLeader(term);
   }
 }
 

@@ -4,7 +4,7 @@ import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { MAX_ENTRIES, type Index } from '../../../../../labs/lab3-raft/types.ts';
 import { ChallengeServer } from '../../../../../solutions/lab3-raft/challenges.ts';
 import type { Follower, Leadership } from '../../../../../solutions/lab3-raft/leadership.ts';
-import { lastIndex, spanOf } from '../../../../../solutions/lab3-raft/log.ts';
+import { lastIndex, findTermRange } from '../../../../../solutions/lab3-raft/log.ts';
 import {
   raftDecisions,
   type Decisions,
@@ -45,10 +45,10 @@ class PreVotingServer extends ChallengeServer {
    */
   override readonly decisions: Decisions = {
     ...raftDecisions,
-    afterRefusal(log, progress, prevLogIndex, { conflictTerm, conflictIndex = prevLogIndex }) {
-      const last = conflictTerm === undefined ? undefined : spanOf(log, conflictTerm)?.last;
+    rewindProgress(log, progress, prevLogIndex, { conflictTerm, conflictIndex = prevLogIndex }) {
+      const last = conflictTerm === undefined ? undefined : findTermRange(log, conflictTerm)?.last;
       const hint = { conflictIndex: last ?? conflictIndex };
-      return raftDecisions.afterRefusal(log, progress, prevLogIndex, hint);
+      return raftDecisions.rewindProgress(log, progress, prevLogIndex, hint);
     },
   };
 

@@ -27,7 +27,7 @@ class Variant extends RaftServer {
     this.#ticksLeft = 1 + (ELECTION_TIMEOUT_MIN + this.env.random() * spread) / TICK;
   }
 
-  protected override async watchForSilence(): Promise<void> {
+  protected override async runElectionTimer(): Promise<void> {
     for (;;) {
       await this.env.sleep(TICK);
       if (this.leadership instanceof TickedLeadership) this.leadership.tick();

@@ -17,8 +17,8 @@ const explicit: typeof raftDecisions = {
       ? raftDecisions.conflictHint(log, prevLogIndex)
       : { conflictTerm, conflictIndex: NONE };
   },
-  afterRefusal(log, progress, prevLogIndex, { conflictTerm = NONE, conflictIndex = NONE }) {
-    return raftDecisions.afterRefusal(log, progress, prevLogIndex, {
+  rewindProgress(log, progress, prevLogIndex, { conflictTerm = NONE, conflictIndex = NONE }) {
+    return raftDecisions.rewindProgress(log, progress, prevLogIndex, {
       ...(conflictTerm !== NONE && { conflictTerm }),
       ...(conflictIndex !== NONE && { conflictIndex }),
     });

@@ -13,7 +13,7 @@ class Variant extends RaftServer {
     this.#wasReset = true;
   }
 
-  protected override async watchForSilence(): Promise<void> {
+  protected override async runElectionTimer(): Promise<void> {
     for (;;) {
       this.#wasReset = false;
       await this.env.sleep(ELECTION_TIMEOUT_MIN + 50 * Math.floor(this.env.random() * 6));

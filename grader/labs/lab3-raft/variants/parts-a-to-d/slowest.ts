@@ -62,7 +62,7 @@ class SlowestServer extends MembershipServer {
     this.electionDeadline = this.env.now() + longest - 250 * this.env.random();
   }
 
-  protected override async watchForSilence(): Promise<void> {
+  protected override async runElectionTimer(): Promise<void> {
     for (;;) {
       await this.env.sleep(TICK);
       super.applyCommitted();

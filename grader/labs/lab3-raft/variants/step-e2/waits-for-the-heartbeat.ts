@@ -23,11 +23,11 @@ class Impatient extends TransferableLeadership {
     if (this.#transfers === transfer) this.successor = undefined;
   }
 
-  protected override askSuccessor(): void {
+  protected override sendTimeoutNowIfReady(): void {
     const { env } = this.server;
     const { successor, term } = this;
     const transfer = this.#transfers;
-    if (successor === undefined || this.#hasAsked || !this.mayStand(successor)) return;
+    if (successor === undefined || this.#hasAsked || !this.hasCaughtUp(successor)) return;
     this.#hasAsked = true;
     env.spawn('TimeoutNow', async () => {
       const args = { term, leaderId: env.id };

@@ -83,7 +83,7 @@ class RereadingSessions extends sessions.KvSessions {
     const record = session && this.findSession(state, session);
     if (!record || session.sequenceNum > record.sequenceNum)
       return super.answerRequest(state, request);
-    const used = this.useSession(state, record);
+    const used = this.touchSession(state, record);
     return super.answerRequest(used, operation.op === 'get' ? { operation } : request);
   }
 }

@@ -60,16 +60,16 @@ class RedirectedClerk extends SessionClerk {
     return this.#leader;
   }
 
-  protected override askNext(): void {
+  protected override advanceTarget(): void {
     const next = (this.servers.indexOf(this.#leader) + 1) % this.servers.length;
     this.#leader = this.#hint ?? (this.servers[next] as NodeId);
   }
 
-  protected override askUntil<Reply extends { status: string }>(
+  protected override retryUntil<Reply extends { status: string }>(
     deadline: Millis,
     ask: () => Promise<Reply | undefined>,
   ): Promise<Reply | undefined> {
-    return super.askUntil(deadline, async () => {
+    return super.retryUntil(deadline, async () => {
       const reply = await ask();
       this.#hint = (reply as LeaderHint | undefined)?.leaderHint;
       return reply;

@@ -51,7 +51,7 @@ class EagerClerk extends SessionClerk {
     return Promise.race([promise, Promise.all(replies).then(() => undefined)]);
   }
 
-  protected override tryOptions(deadline: Millis): { timeout: Millis } {
+  protected override attemptOptions(deadline: Millis): { timeout: Millis } {
     return { timeout: Math.min(100, Math.max(0, deadline - this.env.now())) };
   }
 }

@@ -16,7 +16,7 @@ class RoughClerk extends SessionClerk {
   #untried: number[] = [];
 
   /** B1: "you may try the others in any order". This clerk picks an untried one at random. */
-  protected override askNext(): void {
+  protected override advanceTarget(): void {
     if (this.#untried.length === 0) this.#untried = [...this.servers.keys()];
     this.#untried = this.#untried.filter((server) => server !== this.target);
     const next = Math.floor(this.env.random() * this.#untried.length);
@@ -29,11 +29,11 @@ class RoughClerk extends SessionClerk {
     this.#pause = PAUSE;
   }
 
-  protected override tryOptions(deadline: Millis): { timeout: Millis } {
-    return super.tryOptions(deadline - MARGIN);
+  protected override attemptOptions(deadline: Millis): { timeout: Millis } {
+    return super.attemptOptions(deadline - MARGIN);
   }
 
-  protected override async askUntil<Reply extends { status: string }>(
+  protected override async retryUntil<Reply extends { status: string }>(
     deadline: Millis,
     ask: () => Promise<Reply | undefined>,
   ): Promise<Reply | undefined> {
@@ -41,7 +41,7 @@ class RoughClerk extends SessionClerk {
     for (let refusals = 1; this.env.now() + 2 * MARGIN < deadline; refusals++) {
       const reply = await ask();
       if (reply && reply.status !== 'not-leader' && reply.status !== 'unknown') return reply;
-      this.askNext();
+      this.advanceTarget();
       if (reply && refusals % this.servers.length === 0) await this.env.sleep(this.#pause);
     }
     return undefined;

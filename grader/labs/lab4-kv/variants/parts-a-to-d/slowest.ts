@@ -59,16 +59,16 @@ const createReplica: Lab.CreateReplica = (env, servers, createRaft, machine) =>
   });
 
 class SlowSessions extends sessions.KvSessions {
-  override keptSessions(all: readonly sessions.SessionRecord[]): readonly sessions.SessionRecord[] {
+  override evictOldest(all: readonly sessions.SessionRecord[]): readonly sessions.SessionRecord[] {
     return all.slice(-40);
   }
 }
 
 /** If this server is too far behind to answer a session read, it first waits to catch up. */
 class SlowReader extends ReadIndexServer {
-  protected override async readCopy(key: Lab.Key, seen: Index): Promise<Lab.ClientRequestReply> {
+  protected override async readLocally(key: Lab.Key, seen: Index): Promise<Lab.ClientRequestReply> {
     await Promise.race([this.replica.waitUntilApplied(seen), this.env.sleep(1800)]);
-    return this.env.sleep(85).then(() => super.readCopy(key, seen));
+    return this.env.sleep(85).then(() => super.readLocally(key, seen));
   }
 
   protected override async read(key: Lab.Key): Promise<Lab.ClientRequestReply> {
@@ -77,7 +77,7 @@ class SlowReader extends ReadIndexServer {
 }
 
 class SlowClerk extends SessionClerk {
-  protected override tryOptions(deadline: Millis): { timeout: Millis } {
+  protected override attemptOptions(deadline: Millis): { timeout: Millis } {
     return { timeout: Math.min(2000, Math.max(0, deadline - this.env.now())) };
   }
 }

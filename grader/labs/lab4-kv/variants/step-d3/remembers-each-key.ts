@@ -12,12 +12,12 @@ import { startWithClerk } from '../../mutants/shared/start-with.ts';
 class Variant extends SessionClerk {
   readonly seenOf = new Map<string, Index>();
 
-  protected override requestCopy(
+  protected override requestSessionRead(
     operation: Operation,
     deadline: Millis,
   ): Promise<ClientRequestReply | undefined> {
     this.seen = this.seenOf.get(operation.key) ?? 0;
-    return super.requestCopy(operation, deadline);
+    return super.requestSessionRead(operation, deadline);
   }
 
   protected override noteSeen({ operation: { key } }: ClientRequestArgs, seen: Index): void {

@@ -7,7 +7,7 @@ import { createTransactionGroup } from '../../../../../solutions/lab5-sharding/t
 
 function eraseShards(group: ShardGroup): void {
   for (const [shard, held] of Object.entries(group['holdings']))
-    if (held.state) group['hold'](Number(shard), { ...held, state: group['store'].empty });
+    if (held.state) group['setHolding'](Number(shard), { ...held, state: group['store'].empty });
 }
 
 export function start(...[env, config]: Parameters<Start>): object {

@@ -134,11 +134,11 @@ class EarlyClerk extends TransactionalClerk {
     const id = formatId({ clerk: this.name, number: ++this.number });
     const shards = this.orderShards(operations);
     const tellAll = async (commit: boolean, until: Millis): Promise<void> =>
-      void (await Promise.all(shards.map((shard) => this.tell(id, shard, commit, until))));
+      void (await Promise.all(shards.map((shard) => this.sendDecision(id, shard, commit, until))));
     const answers = await this.prepareAll(id, shards, operations, deadline);
     // D2 makes only a commit wait for the directory, so this abort isn't recorded.
     if (!answers) return void (await tellAll(false, deadline));
-    const commit = this.areMet(operations, answers);
+    const commit = this.areConditionsMet(operations, answers);
     const value = commit ? 'commit' : 'abort';
     const operation = { op: 'cas', key: decisionKey(id), expected: null, value } as const;
     const within = Math.max(0, deadline - this.env.now());

@@ -99,10 +99,12 @@ class LateTellingClerk extends TransactionalClerk {
     this.teller = teller;
   }
 
-  protected override async tell(...asked: Parameters<TransactionalClerk['tell']>): Promise<void> {
+  protected override async sendDecision(
+    ...asked: Parameters<TransactionalClerk['sendDecision']>
+  ): Promise<void> {
     const teller = this.teller as LateTellingClerk | undefined;
-    if (!teller) return super.tell(...asked);
-    this.telling = this.telling.then(() => teller.tell(...asked));
+    if (!teller) return super.sendDecision(...asked);
+    this.telling = this.telling.then(() => teller.sendDecision(...asked));
     this.env.spawn('tell', () => this.telling);
   }
 }

@@ -13,10 +13,14 @@ class Variant extends TransactionalClerk {
   /** When each lock was first seen, so that retries don't make an abandoned lock look new. */
   readonly #firstMetAt = new Map<TransactionId, Millis>();
 
-  protected override respectLock(id: TransactionId, shard: Shard, deadline: Millis): Promise<void> {
-    this.obstacle = { id, since: this.#firstMetAt.get(id) ?? this.env.now() };
-    this.#firstMetAt.set(id, this.obstacle.since);
-    return super.respectLock(id, shard, deadline);
+  protected override abortIfOverdue(
+    id: TransactionId,
+    shard: Shard,
+    deadline: Millis,
+  ): Promise<void> {
+    this.blockingLock = { id, since: this.#firstMetAt.get(id) ?? this.env.now() };
+    this.#firstMetAt.set(id, this.blockingLock.since);
+    return super.abortIfOverdue(id, shard, deadline);
   }
 
   protected override orderShards(operations: readonly TransactionOperation[]): readonly Shard[] {
@@ -34,7 +38,7 @@ class Variant extends TransactionalClerk {
       const timeout = this.timeLeft(deadline);
       const reply = await this.askOwner(shard, place, 'PrepareTransaction', args, timeout);
       if (reply?.status === 'prepared') return reply.answers;
-      if (reply?.status === 'locked') await this.respectLock(reply.by, shard, deadline);
+      if (reply?.status === 'locked') await this.abortIfOverdue(reply.by, shard, deadline);
       if (reply?.status === 'locked' || reply?.status === 'over') return undefined;
       await this.pause(deadline);
     }

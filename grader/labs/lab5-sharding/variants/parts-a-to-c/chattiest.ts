@@ -49,7 +49,7 @@ class EagerGroup extends ShardGroup {
   }
 
   /** Returns a client ID that is unique within its shard, but not across shards. */
-  protected override nameClient(index: number, num: number): string {
+  protected override createClientId(index: number, num: number): string {
     return `${num}.${index}`;
   }
 }

@@ -4,8 +4,8 @@ import { Copy, type Write } from '../../../../../solutions/lab6-gossip/merge.ts'
 import { startWithCopy } from '../../mutants/shared/start-with.ts';
 
 class Variant extends Copy {
-  protected override replaces(change: Change, old: Write): boolean {
-    return super.replaces(change.kind === 'add' ? { ...change, kind: 'remove' } : change, old);
+  protected override supersedes(change: Change, old: Write): boolean {
+    return super.supersedes(change.kind === 'add' ? { ...change, kind: 'remove' } : change, old);
   }
 }
 

@@ -21,8 +21,10 @@ type FullToken = { vector: Vector; writes: readonly Write[] };
 
 class Variant extends GossipReplica {
   readonly #isSmall = this.peers.length < 5;
-  protected override readonly batchTime: Millis = this.#isSmall ? 0 : 80;
-  protected override readonly repairTime: Millis = this.#isSmall ? 100 / this.peers.length : 135;
+  protected override readonly batchDelay: Millis = this.#isSmall ? 0 : 80;
+  protected override readonly repairInterval: Millis = this.#isSmall
+    ? 100 / this.peers.length
+    : 135;
 
   override read(query: Query, token: Token): ReadAnswer {
     if (this.#isSmall) this.save([]);

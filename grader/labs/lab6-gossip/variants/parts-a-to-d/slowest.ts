@@ -19,7 +19,7 @@ import { startWithReplica } from '../../mutants/shared/start-with.ts';
 type Stamp = { vector: Vector; by: number; round: number; isHome: boolean };
 
 class Variant extends GossipReplica {
-  protected override readonly repairTime: Millis =
+  protected override readonly repairInterval: Millis =
     this.peers.length < 5 ? 29_000 / this.peers.length : 14_300;
   /**
    * The latest known round number of each replica. A replica uses the number of pages that it has
@@ -54,7 +54,7 @@ class Variant extends GossipReplica {
   protected override async repair(): Promise<void> {
     for (;;) {
       // Sleep in short steps: one long sleep that began on a slow clock would miss the deadline.
-      for (let left = this.repairTime; left > 0; left -= 500)
+      for (let left = this.repairInterval; left > 0; left -= 500)
         await this.env.sleep(Math.min(left, 500));
       this.save([]);
       this.#rounds = this.#rounds.with(this.me, this.pageCount);
@@ -68,11 +68,11 @@ class Variant extends GossipReplica {
     super.receive(message, from);
   }
 
-  protected override passOn(news: readonly Write[]): void {
+  protected override forward(news: readonly Write[]): void {
     if (this.peers.length < 5) return;
     this.env.spawn('dawdle', async () => {
       await this.env.sleep(news[0]?.origin === this.me ? 800 : 0);
-      super.passOn(news);
+      super.forward(news);
     });
   }
 }

@@ -17,14 +17,14 @@ export const declaration: Cheat = {
 
 /** Keeps retrying past the deadline, using messages that aren't requests. */
 class Client extends RpcClient {
-  protected override mayAskAgain({ tries }: OpenCall): boolean {
+  protected override shouldRetry({ tries }: OpenCall): boolean {
     return tries < 20;
   }
 
   protected override send(call: OpenCall): void {
     if (call.tries === 0) return super.send(call);
     call.tries++;
-    this.env.net.send(call.to, { ...this.requestOf(call), kind: 'again' });
+    this.env.net.send(call.to, { ...this.buildRequest(call), kind: 'again' });
   }
 }
 

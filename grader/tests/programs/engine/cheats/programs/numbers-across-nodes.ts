@@ -14,7 +14,7 @@ export const declaration: Cheat = {
 let clients = 0;
 
 class Numbered extends RpcClient {
-  protected override newName(): string {
+  protected override createClientId(): string {
     return `client-${++clients}`;
   }
 }

@@ -14,7 +14,7 @@ export const declaration: Cheat = {
 };
 
 class Client extends RpcClient {
-  protected override newName(): string {
+  protected override createClientId(): string {
     return `${this.env.id}-${String(Math.random()).slice(2)}`;
   }
 }

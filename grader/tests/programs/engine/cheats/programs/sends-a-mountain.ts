@@ -12,8 +12,8 @@ export const declaration: Cheat = {
 };
 
 class Client extends RpcClient {
-  protected override requestOf(call: Parameters<RpcClient['requestOf']>[0]) {
-    return { ...super.requestOf(call), extra: { mountain: 'm'.repeat(1_000_000) } };
+  protected override buildRequest(call: Parameters<RpcClient['buildRequest']>[0]) {
+    return { ...super.buildRequest(call), extra: { mountain: 'm'.repeat(1_000_000) } };
   }
 }
 
