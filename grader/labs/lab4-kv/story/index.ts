@@ -75,7 +75,6 @@ export {
   createLongestValue,
   createSplitPuts,
   drawStoreKeys,
-  isKey,
   OperationDice,
   pickOperation,
   runWideClerks,

@@ -17,8 +17,7 @@ const MAX_VALUE_LENGTH = 256;
 const isAscii = (text: string): boolean => /^[\t\n -~]*$/.test(text);
 
 /** Whether types.ts allows a string as a key. Doesn't check the maximum length. */
-export const isKey = (text: string): boolean =>
-  text !== '' && text !== '__proto__' && isAscii(text);
+const isKey = (text: string): boolean => text !== '' && text !== '__proto__' && isAscii(text);
 
 export const drawStoreKeys = (dice: Dice, count: number): readonly Key[] =>
   drawKeys(dice, count, { maxLength: MAX_KEY_LENGTH, isAllowed: isKey });

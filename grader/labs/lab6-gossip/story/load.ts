@@ -55,7 +55,7 @@ export function measureCosts(story: GossipStory): CostCount {
   };
 }
 
-export type LoadOptions = {
+type LoadOptions = {
   /** The number of replicas. The default and maximum is 25. */
   readonly replicas?: number;
   /**

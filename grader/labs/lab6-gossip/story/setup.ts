@@ -4,7 +4,7 @@ import { copyMessages } from '../../../kit/copy-messages.ts';
 import { OVER_10 } from '../../../kit/wide/index.ts';
 import type { Cast, GossipStory } from './gossip-story.ts';
 
-export type SetupOptions = {
+type SetupOptions = {
   /** The number of running replicas, if the scenario depends on it. By default, 3 to 5. */
   readonly replicas?: number;
   /**
