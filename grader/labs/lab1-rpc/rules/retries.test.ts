@@ -21,6 +21,10 @@ describe('backs-off in a long silence', () => {
     expect(breaksRule((attempt) => (attempt === 25 ? 0 : grown(attempt)))).toBe(true);
   });
 
+  test('reports a backoff that starts over', () => {
+    expect(breaksRule((attempt) => grown(attempt % 12))).toBe(true);
+  });
+
   test('more than 40 requests in any nine seconds are reported', () => {
     expect(breaksRule((attempt) => (attempt > 20 ? 200 : grown(attempt)))).toBe(true);
   });

@@ -182,7 +182,7 @@ export class AnswerRules extends Rules<GossipContext> implements Monitor {
     this.#check(call, found);
     this.#checkAgreement(call);
     const writes = call.sessionName === null ? [] : this.#writesOn(call);
-    if (this.context.options['infersRemoves'] === true) this.#inferRemoves(call, writes);
+    this.#inferRemoves(call, writes);
     return {
       writes: writes.filter(({ arrived }) => arrived.has(call.node)),
       ended: writes.filter(({ ended }) => ended.has(call.node)),

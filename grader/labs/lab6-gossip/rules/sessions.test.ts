@@ -132,11 +132,10 @@ describeRule(
 );
 
 test.each([
-  ['are required with infersRemoves', { infersRemoves: true }, false, ['causes-first']],
-  ['are not required by default', {}, false, []],
-  ['are not required if a second remove explains the read', { infersRemoves: true }, true, []],
-])('the causes of a remove %s', (_, options, hasSecondRemove, rules) => {
-  const run = sharedTea(new HandWrittenStore(undefined, options))
+  ['are required once a session finds the item gone', false, ['causes-first']],
+  ['are not required if a second remove explains the read', true, []],
+])('the causes of a remove %s', (_, hasSecondRemove, rules) => {
+  const run = sharedTea(new HandWrittenStore())
     .write('n1', add('yes', 'replies'), { session: 'bob' })
     .write('n1', remove('tea'), { session: 'bob', look: ['tea'] })
     .tell('n1', 'n2');
