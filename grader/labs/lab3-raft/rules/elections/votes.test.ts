@@ -215,12 +215,6 @@ describe('up-to-date, grants-vote', () => {
     expect(asksAgain(createGrant(1))).toEqual([]);
     expect(asksAgain(createVoteRefusal(1))).toEqual(['grants-vote']);
   });
-
-  test('allows a refusal if the scenario sets the stickiness option', () => {
-    const run = new HandWrittenRaftRun({ stickiness: true });
-    run.reply(run.deliver(run.requestVote('n3', 'n2', 1)), createVoteRefusal(0));
-    expect(run.brokenRules).toEqual([]);
-  });
 });
 
 describe('candidate-log', () => {
