@@ -1,7 +1,5 @@
 import { defineMutant } from '#kit/mutant';
-import type { NodeId } from '#harness';
-import { start as kvNode, type Clerk } from '#lab4';
-import { decisionKey, type ClientEnv } from '../../../../labs/lab5-sharding/types.ts';
+import { decisionKey } from '../../../../labs/lab5-sharding/types.ts';
 import { TransactionalClerk } from '../../../../solutions/lab5-sharding/transactions.ts';
 import { startWithTransactionClerk } from './shared/start-with.ts';
 
@@ -12,18 +10,13 @@ export const declaration = defineMutant({
 });
 
 class Mutant extends TransactionalClerk {
-  readonly #directory: Clerk;
-
-  constructor(env: ClientEnv, directory: readonly NodeId[]) {
-    super(env, directory);
-    this.#directory = kvNode.createClerk(env, directory);
-  }
-
   protected override async sendDecision(
     ...told: Parameters<TransactionalClerk['sendDecision']>
   ): Promise<void> {
     await super.sendDecision(...told);
-    await this.#directory.call({ op: 'put', key: decisionKey(told[0]), value: null });
+    const clerk = this.directoryClerks.acquire();
+    await clerk.call({ op: 'put', key: decisionKey(told[0]), value: null });
+    this.directoryClerks.release(clerk);
   }
 }
 
