@@ -1,8 +1,6 @@
 /** Resolves a submission's relative imports to files. */
-import fs from 'node:fs';
 import path from 'node:path';
-
-const isFile = (file: string): boolean => fs.existsSync(file) && !fs.statSync(file).isDirectory();
+import { DISK } from './source-files.ts';
 
 /** Lists the files that an import path could refer to, in order of precedence. */
 export const listCandidates = (target: string): string[] => [
@@ -17,8 +15,11 @@ export const listCandidates = (target: string): string[] => [
 export function findSuppliedFile(
   target: string,
   isSupplied: (file: string) => boolean,
+  files = DISK,
 ): string | undefined {
-  const match = listCandidates(target).find((file) => isSupplied(file) || isFile(file));
+  const match = listCandidates(target).find(
+    (file) => isSupplied(file) || files.findKind(file) === 'file',
+  );
   return match !== undefined && isSupplied(match) ? match : undefined;
 }
 
@@ -26,26 +27,27 @@ export function findSuppliedFile(
  * Resolves an import path as TypeScript would. We avoid esbuild's resolver because it reads any
  * package.json along the way, even one that isn't a regular file.
  */
-export function findFile(target: string): string | undefined {
-  return listCandidates(target).find(isFile) ?? [target].find((folder) => fs.existsSync(folder));
+export function findFile(target: string, files = DISK): string | undefined {
+  const match = listCandidates(target).find((file) => files.findKind(file) === 'file');
+  return match ?? (files.findKind(target) && target);
 }
 
 /**
  * Finds a file whose name matches `file` except for case. An import with the wrong case would work
  * only on case-insensitive file systems.
  */
-export function findFileWithOtherCase(file: string): string | undefined {
-  const folder = path.dirname(file);
-  const [name, names] = [path.basename(file), fs.existsSync(folder) ? fs.readdirSync(folder) : []];
+export function findFileWithOtherCase(file: string, files = DISK): string | undefined {
+  const name = path.basename(file);
+  const names = files.list(path.dirname(file));
   if (names.includes(name)) return undefined;
   return names.find((entry) => entry.toLowerCase() === name.toLowerCase());
 }
 
 /** Like `fs.realpathSync`, but the file may be missing, since the course can supply it instead. */
-export const realPath = (file: string): string =>
-  fs.existsSync(file)
-    ? fs.realpathSync(file)
-    : path.join(fs.realpathSync(path.dirname(file)), path.basename(file));
+export const realPath = (file: string, files = DISK): string =>
+  files.findKind(file)
+    ? files.resolveLinks(file)
+    : path.join(files.resolveLinks(path.dirname(file)), path.basename(file));
 
 /** Whether `file` is under `folder`, excluding any node_modules below `folder`. */
 export const isInside = (file: string, folder: string): boolean =>

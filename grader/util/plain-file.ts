@@ -32,7 +32,9 @@ const { O_RDONLY, O_NOFOLLOW = 0, O_NONBLOCK = 0 } = fs.constants;
  * Reads an untrusted file if it's a regular file. A device or pipe could be endless or block
  * forever. The check is repeated after opening, in case the file was swapped in between.
  */
-export function readPlainFile(file: string): PlainFile {
+export function readPlainBytes(
+  file: string,
+): { bytes: Buffer; problem?: never } | { problem: string; bytes?: never } {
   const problem = findFileProblem(fs.lstatSync(file, { throwIfNoEntry: false }));
   if (problem) return { problem };
   const fd = fs.openSync(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK);
@@ -41,8 +43,14 @@ export function readPlainFile(file: string): PlainFile {
     const newProblem = findFileProblem(stats);
     if (newProblem) return { problem: newProblem };
     const bytes = Buffer.alloc(stats.size);
-    return { text: decodeSource(bytes.subarray(0, fs.readSync(fd, bytes))) };
+    return { bytes: bytes.subarray(0, fs.readSync(fd, bytes)) };
   } finally {
     fs.closeSync(fd);
   }
+}
+
+/** Like `readPlainBytes`, but decodes the file as source code. */
+export function readPlainFile(file: string): PlainFile {
+  const { bytes, problem } = readPlainBytes(file);
+  return bytes ? { text: decodeSource(bytes) } : { problem };
 }

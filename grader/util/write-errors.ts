@@ -13,3 +13,6 @@ export function describeWriteError(error: unknown): string {
   const { code = '', message } = error as NodeJS.ErrnoException;
   return WRITE_ERRORS[code] ?? message;
 }
+
+export const isWriteError = (error: unknown): error is NodeJS.ErrnoException =>
+  Object.hasOwn(WRITE_ERRORS, (error as NodeJS.ErrnoException | undefined)?.code ?? '');

@@ -24,6 +24,7 @@ import { chooseScenarios, type SuiteEntry } from './scenarios/choose-scenarios.t
 import { scenarioFiles, readSuite } from './scenarios/suite.ts';
 import type { CacheResults } from './score/practice.ts';
 import type { Auditor } from './score/run-scenarios.ts';
+import { takeSnapshot } from './submission/take-snapshot.ts';
 
 export {
   finishGrade,
@@ -81,10 +82,16 @@ export async function openLabPool(
 }
 
 export function readUnlessAborted(
-  { target: { lab }, entry = studentEntry(lab), base, signal }: GradeOptions,
+  { target: { lab }, entry = studentEntry(lab), base, files, signal }: GradeOptions,
   runner: TaskRunner,
 ): Promise<Submission | BundleError | undefined> {
-  const reading = readWithFallbacks(lab, entry, base, runner);
+  const reading = readWithFallbacks(
+    lab,
+    entry,
+    base,
+    runner,
+    files ?? takeSnapshot(lab, entry, base),
+  );
   return Promise.race([reading, resolveOnAbort(signal, undefined)]);
 }
 

@@ -1,7 +1,7 @@
 /** Reads a submission's source files for the bundler, and rejects unsafe or oversized input. */
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
-import { readPlainFile } from '../../../util/plain-file.ts';
+import { DISK } from '../../../util/source-files.ts';
 
 /** The maximum total length of all files. A larger submission could take minutes to bundle. */
 const MAX_TOTAL_CHARS = 10_000_000;
@@ -45,7 +45,7 @@ export type ApprovedFiles = {
 };
 
 /** An esbuild plugin that loads only approved files, and records their contents in `texts`. */
-export function readApprovedFiles({ approved, texts }: ApprovedFiles): Plugin {
+export function readApprovedFiles({ approved, texts }: ApprovedFiles, files = DISK): Plugin {
   const fail = (text: string) => ({ errors: [{ text }] });
   let totalLength = 0;
   return {
@@ -56,7 +56,7 @@ export function readApprovedFiles({ approved, texts }: ApprovedFiles): Plugin {
         const name = path.basename(file);
         if (!SOURCE_EXTENSIONS.has(path.extname(file)))
           return fail(`${name} is not a source file. Import only .ts files`);
-        const { text, problem } = readPlainFile(file);
+        const { text, problem } = files.read(file);
         if (problem !== undefined)
           return fail(`${name} ${problem}. Only regular files can be imported`);
         if (text.trim() === '') return fail(`${name} is empty. Did you save it?`);

@@ -1,6 +1,5 @@
-import fs from 'node:fs';
 import path from 'node:path';
-import type { BuildOptions, Message, Plugin } from 'esbuild';
+import type { BuildOptions, BuildResult, Message, Plugin } from 'esbuild';
 import { GraderFault } from '../../../util/grader-fault.ts';
 import { WORKSPACE, displayPath } from '../../../course/paths.ts';
 import { EXPORTS_VARIABLE } from '../../language/evaluate.ts';
@@ -32,6 +31,7 @@ import { restrictImports } from './restrict-imports.ts';
 import { BundlerOverloadError, runBundler } from './run-bundler.ts';
 import { useProvidedFiles } from './use-provided-files.ts';
 import { describeMissingFiles, useSkeletons } from './use-skeletons.ts';
+import { DISK, type SourceFiles } from '../../../util/source-files.ts';
 
 export type SubmissionBundle = {
   /** A function body that takes `require` and `console`, and sets `EXPORTS_VARIABLE`. */
@@ -68,10 +68,10 @@ export class OverloadBundleError extends BundleError {}
 const ENTRY = 'index.ts';
 
 /** @throws BundleError if the entry point is a symlink or isn't the lab's `index.ts` */
-function assertEntry({ entry, given }: LabProgram): void {
+function assertEntry({ entry, given }: LabProgram, files: SourceFiles): void {
   if (isCourseFile(entry)) return;
-  const folder = fs.realpathSync(path.dirname(entry));
-  if (realPath(entry) !== path.join(folder, path.basename(entry)))
+  const folder = files.resolveLinks(path.dirname(entry));
+  if (realPath(entry, files) !== path.join(folder, path.basename(entry)))
     throw new BundleError([`${displayPath(entry)} is a symlink. Use a regular file instead.`]);
   if (given?.files.includes(ENTRY) && path.basename(entry) !== ENTRY)
     throw new BundleError([`${displayPath(entry)} is not the lab's entry point. Use ${ENTRY}.`]);
@@ -101,38 +101,52 @@ const SUBMISSION_OPTIONS = {
   tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
 } as const;
 
+const readOutput = ({ outputFiles = [] }: BuildResult, suffix: string): string =>
+  outputFiles.find((output) => output.path.endsWith(suffix))?.text ?? '';
+
+type BundleOptions = {
+  readonly files?: SourceFiles;
+  /** These run before the default plugins. */
+  readonly extraPlugins?: readonly Plugin[];
+};
+
 /**
  * Bundles a submission into a single script.
  * @param entry the path of its `index.ts`
  * @param given the files that the course provides, to use instead of the submitted copies
  * @param lower the programs for the labs it depends on
- * @param extraPlugins run before the default plugins
  * @throws BundleError if the submission is at fault, or GraderFault if the grader is
  */
 export async function bundleSubmission(
   entry: string,
   given?: ProvidedFiles,
   lower: Dependencies = {},
-  extraPlugins: readonly Plugin[] = [],
+  { files = DISK, extraPlugins = [] }: BundleOptions = {},
 ): Promise<SubmissionBundle> {
   const programs = [{ entry, ...(given && { given }) }, ...Object.values(lower)];
-  programs.forEach(assertEntry);
-  const folders = programs.map(findProgramFolder);
+  for (const program of programs) assertEntry(program, files);
+  const folders = programs.map((program) => findProgramFolder(program, files));
   let replaced: string[] = [];
   const missing: string[] = [];
-  const files: ApprovedFiles = { approved: new Set(), texts: new Map() };
+  const loaded: ApprovedFiles = { approved: new Set(), texts: new Map() };
   const mode = BUNDLING_MODES.get(entry); // An alternative bundling mode, such as `--like-node`.
   const build = (supported: BuildOptions['supported'] = {}) =>
     runBundler(() => {
       // Discard the results of any previous attempt.
       missing.length = 0;
-      replaced = listReplacedFiles(folders);
-      const coursePlugins = [useProvidedFiles(folders, lower), useSkeletons(folders, missing)];
+      replaced = listReplacedFiles(folders, files);
+      const coursePlugins = [
+        useProvidedFiles(folders, lower, files),
+        useSkeletons(folders, missing, files),
+      ];
       if (mode) {
         const options = mode.chooseOptions(coursePlugins, lower);
         return { ...options, ...AS_SCRIPT, supported: { ...options.supported, ...supported } };
       }
-      const guards = [restrictImports(folders, lower, files.approved), readApprovedFiles(files)];
+      const guards = [
+        restrictImports(folders, lower, loaded.approved, files),
+        readApprovedFiles(loaded, files),
+      ];
       return {
         entryPoints: [entry],
         ...AS_SCRIPT,
@@ -143,17 +157,15 @@ export async function bundleSubmission(
     });
   try {
     let result = await build();
-    const readOutput = (suffix: string) =>
-      result.outputFiles.find((output) => output.path.endsWith(suffix))?.text ?? '';
-    if (hasRefusedTaggedTemplate(readOutput('.js')))
+    if (hasRefusedTaggedTemplate(readOutput(result, '.js')))
       result = await build({ 'template-literal': false });
-    const code = escapeLiterals(blankRefusedComments(readOutput('.js')));
-    const map = readOutput('.map');
+    const code = escapeLiterals(blankRefusedComments(readOutput(result, '.js')));
+    const map = readOutput(result, '.map');
     const inputs = Object.keys(result.metafile.inputs);
     const bundle = { code, map, inputs, replaced, missing: missing.toSorted() };
     return { ...bundle, ...mode?.postProcess(bundle) };
   } catch (error) {
-    throw addFileNotices(toBundleError(error as BuildError, files, folders), missing, replaced);
+    throw addFileNotices(toBundleError(error as BuildError, loaded, folders), missing, replaced);
   }
 }
 

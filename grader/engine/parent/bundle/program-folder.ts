@@ -1,7 +1,7 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '../../../course/paths.ts';
 import { isInside } from '../../../util/find-file.ts';
+import { DISK } from '../../../util/source-files.ts';
 
 /** The files that the course provides for a lab. Grading always uses the course's own copies. */
 export type ProvidedFiles = {
@@ -49,9 +49,9 @@ export function resolveSuiteImport(specifier: string, resolveDir: string): strin
 }
 
 /** A submission is confined to its own folder. Course code may import from the whole repository. */
-export function findProgramFolder({ entry, given }: LabProgram): ProgramFolder {
+export function findProgramFolder({ entry, given }: LabProgram, files = DISK): ProgramFolder {
   const isCourse = isCourseFile(entry);
-  const root = fs.realpathSync(isCourse ? ROOT : path.dirname(entry));
+  const root = files.resolveLinks(isCourse ? ROOT : path.dirname(entry));
   return {
     root,
     givenFolder: isCourse && given ? path.join(ROOT, 'labs', given.folder) : root,

@@ -1,5 +1,5 @@
 import { SEE_LANGUAGE_PAGE } from '../../language/refusal.ts';
-import { blankComments } from './blank-comments.ts';
+import { BundleSyntax } from './bundle-syntax.ts';
 import { findInBundle, type FindSource } from './find-in-bundle.ts';
 
 /**
@@ -27,7 +27,7 @@ export const hasRefusedText = (code: string): boolean =>
 
 /** Keeps a comment such as `follower --> candidate` from getting a program rejected. */
 export const blankRefusedComments = (code: string): string =>
-  hasRefusedText(code) ? blankComments(code) : code;
+  hasRefusedText(code) ? new BundleSyntax(code).uncommented : code;
 
 export function findForbiddenSyntax(code: string, findSource: FindSource): string[] {
   const messages = REFUSED_CALLS.flatMap(({ label, pattern, hint }) =>

@@ -1,12 +1,11 @@
 /** Finds and reports a student's changes to the given files, which grading ignores. */
-import fs from 'node:fs';
 import path from 'node:path';
 import { normalizeLineEnds } from '../../../util/normalize-line-ends.ts';
 import { toPosixPath } from '../../../util/to-posix-path.ts';
 import { displayPath, WORKSPACE } from '../../../course/paths.ts';
-import { readPlainFile } from '../../../util/plain-file.ts';
 import type { ProgramFolder } from './program-folder.ts';
 import { isOriginalText, readGivenFile } from '../../../course/skeletons.ts';
+import type { SourceFiles } from '../../../util/source-files.ts';
 
 export const RESTORE_COMMAND = 'npm run reset -- --given';
 
@@ -15,20 +14,23 @@ const isWorkingFolder = (folder: string): boolean =>
   path.dirname(folder) === path.join(WORKSPACE, 'labs');
 
 /** @param original a path in `labs/` */
-function isChanged(file: string, original: string): boolean {
+function isChanged(file: string, original: string, files: SourceFiles): boolean {
   // A submission may leave out the given files.
-  if (!fs.existsSync(file)) return isWorkingFolder(path.dirname(file));
-  const { text = '' } = readPlainFile(file);
+  if (!files.findKind(file)) return isWorkingFolder(path.dirname(file));
+  const { text = '' } = files.read(file);
   return normalizeLineEnds(text) !== readGivenFile(original) && !isOriginalText(original, text);
 }
 
 /** Lists the given files that were changed in a student's programs, relative to the first one. */
-export const listReplacedFiles = (programs: readonly ProgramFolder[]): string[] =>
+export const listReplacedFiles = (
+  programs: readonly ProgramFolder[],
+  files: SourceFiles,
+): string[] =>
   programs
     .filter(({ root, givenFolder }) => root === givenFolder)
     .flatMap(({ root, given }) =>
       (given?.files ?? [])
-        .filter((name) => isChanged(path.join(root, name), `labs/${given?.folder}/${name}`))
+        .filter((name) => isChanged(path.join(root, name), `labs/${given?.folder}/${name}`, files))
         .map((name) => path.relative(programs[0]?.givenFolder ?? '', path.join(root, name))),
     )
     .map(toPosixPath);

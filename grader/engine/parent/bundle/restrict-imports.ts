@@ -1,4 +1,3 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
 import { NODE_MODULES } from '../../language/assert.ts';
@@ -12,6 +11,7 @@ import {
   type ProgramFolder,
 } from './program-folder.ts';
 import { resolveImport } from './resolve-import.ts';
+import type { SourceFiles } from '../../../util/source-files.ts';
 
 const MUTANT_KIT = path.join(ROOT, 'grader/kit/mutant.ts');
 
@@ -28,6 +28,7 @@ export function restrictImports(
   programs: readonly ProgramFolder[],
   lower: Dependencies, // The programs for the earlier labs that this lab depends on.
   approved: Set<string>,
+  files: SourceFiles,
 ): Plugin {
   const approve = (file: string): { path: string } => {
     approved.add(file);
@@ -37,7 +38,7 @@ export function restrictImports(
     name: 'submission-only',
     setup(hooks) {
       hooks.onResolve({ filter: /.*/ }, ({ path: specifier, kind, resolveDir }) => {
-        if (kind === 'entry-point') return approve(realPath(specifier));
+        if (kind === 'entry-point') return approve(realPath(specifier, files));
         if (kind !== 'import-statement') {
           const hint = 'Use an import statement at the top of the file';
           const text = `${IMPORT_FORMS[kind] ?? kind} of "${specifier}" is not allowed. ${hint}`;
@@ -48,20 +49,20 @@ export function restrictImports(
         // Mutants (deliberately buggy solutions) need this module. It's harmless in a submission.
         if (specifier === '#kit/mutant') return approve(MUTANT_KIT);
         const dep = specifier.startsWith('#') ? lower[specifier.slice(1)] : undefined;
-        if (dep) return approve(realPath(dep.entry));
+        if (dep) return approve(realPath(dep.entry, files));
         const suiteFile = resolveSuiteImport(specifier, resolveDir);
-        if (suiteFile !== undefined && fs.existsSync(suiteFile)) return approve(suiteFile);
+        if (suiteFile !== undefined && files.findKind(suiteFile)) return approve(suiteFile);
         const owner = findOwner(resolveDir, programs);
         const { root = '' } = owner ?? {};
         const target = resolveImport(specifier, resolveDir, programs);
         if (target !== undefined && isInside(target, root)) {
-          const file = findFile(target);
-          const otherCase = findFileWithOtherCase(file ?? target);
+          const file = findFile(target, files);
+          const otherCase = findFileWithOtherCase(file ?? target, files);
           const message = `there is no file ${specifier}. Did you mean ${otherCase}? Case matters`;
           if (otherCase !== undefined) return { errors: [{ text: message }] };
           if (file === undefined) return { errors: [{ text: `Could not resolve "${specifier}"` }] };
           // A symlink could point outside the folder.
-          if (isInside(fs.realpathSync(file), root)) return approve(file);
+          if (isInside(files.resolveLinks(file), root)) return approve(file);
         }
         const fix = describeImportFix(specifier, resolveDir, owner, lower);
         return { errors: [{ text: `cannot import "${specifier}". ${fix}` }] };

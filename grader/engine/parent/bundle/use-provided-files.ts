@@ -5,6 +5,7 @@ import { findSuppliedFile } from '../../../util/find-file.ts';
 import { isCourseFile, type Dependencies, type ProgramFolder } from './program-folder.ts';
 import { resolveImport } from './resolve-import.ts';
 import { readGivenFile } from '../../../course/skeletons.ts';
+import { DISK } from '../../../util/source-files.ts';
 
 /** Returns the path in the program and the original text of each given (course-provided) file. */
 const readProvidedTexts = ({ givenFolder, given }: ProgramFolder): [string, string][] =>
@@ -38,6 +39,7 @@ const EXPORT_PARTS = 'export const parts = { ...start };\n';
 export function useProvidedFiles(
   programs: readonly ProgramFolder[],
   lower: Dependencies = {},
+  files = DISK,
 ): Plugin {
   const texts = new Map([...programs.flatMap(readProvidedTexts), ...forwardEntries(lower)]);
   for (const { givenFolder } of programs.slice(1)) {
@@ -54,7 +56,7 @@ export function useProvidedFiles(
         const entry = forwarded.get(specifier);
         if (entry !== undefined && entry !== importer) return { path: entry };
         const target = resolveImport(specifier, resolveDir, programs);
-        const file = target && findSuppliedFile(target, (name) => texts.has(name));
+        const file = target && findSuppliedFile(target, (name) => texts.has(name), files);
         // Students don't have to submit the provided files, so this file may not exist.
         return file ? { path: file } : undefined;
       });

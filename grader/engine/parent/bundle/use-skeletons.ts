@@ -1,4 +1,3 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'esbuild';
 import { toPosixPath } from '../../../util/to-posix-path.ts';
@@ -8,6 +7,7 @@ import { findFileWithOtherCase, findSuppliedFile, isInside } from '../../../util
 import { findOwner, type ProgramFolder } from './program-folder.ts';
 import { resolveImport } from './resolve-import.ts';
 import { findSkeleton } from '../../../course/skeletons.ts';
+import type { SourceFiles } from '../../../util/source-files.ts';
 
 const LABS_FOLDER = path.join(WORKSPACE, 'labs');
 
@@ -25,7 +25,11 @@ const describeMissingSkeleton = (file: string): string =>
  * student can restore it.
  * @param missing receives the paths of the missing files, relative to the first program
  */
-export function useSkeletons(programs: readonly ProgramFolder[], missing: string[]): Plugin {
+export function useSkeletons(
+  programs: readonly ProgramFolder[],
+  missing: string[],
+  files: SourceFiles,
+): Plugin {
   const outsideLabs = programs.filter(({ root }) => root !== ROOT && !isInside(root, LABS_FOLDER));
   const skeletons = new Map(outsideLabs.flatMap(listSkeletons));
   const substitutes = new Map<string, string>();
@@ -37,11 +41,12 @@ export function useSkeletons(programs: readonly ProgramFolder[], missing: string
         // Another lab's file can't be imported, whether or not it was submitted.
         const owner = findOwner(resolveDir, programs);
         if (owner && !isInside(target, owner.root)) return undefined;
-        const file = findSuppliedFile(target, (name) => skeletons.has(name)) ?? target;
+        const file = findSuppliedFile(target, (name) => skeletons.has(name), files) ?? target;
         const skeleton = skeletons.get(file);
         if (kind !== 'import-statement' || skeleton === undefined) return undefined;
         if (substitutes.has(file)) return { path: file };
-        if (fs.existsSync(file) || findFileWithOtherCase(file) !== undefined) return undefined;
+        if (files.findKind(file) || findFileWithOtherCase(file, files) !== undefined)
+          return undefined;
         const text = findSkeleton(skeleton);
         if (text === undefined) throw new GraderFault(describeMissingSkeleton(skeleton));
         substitutes.set(file, text);

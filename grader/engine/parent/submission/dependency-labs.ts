@@ -5,7 +5,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { joinNames } from '../../../kit/values.ts';
-import { blankComments } from '../bundle/blank-comments.ts';
 import type { SubmissionBundle } from '../bundle/bundle-submission.ts';
 import { BundleSyntax } from '../bundle/bundle-syntax.ts';
 import { findInBundle, type FindSource } from '../bundle/find-in-bundle.ts';
@@ -14,6 +13,7 @@ import { StackMapper, type SourceLocation } from '../bundle/stack-mapper.ts';
 import { resolveDisplayPath, solutionEntry, studentEntry, ROOT } from '../../../course/paths.ts';
 import { type DependencySource, listReferenceLabs, formatLabNames } from './base-names.ts';
 import type { Lab, Part } from '../../../kit/manifest.ts';
+import { DISK, type SourceFiles } from '../../../util/source-files.ts';
 
 export const listDependencyLabs = ({ lower }: Lab): Lab[] => [...lower];
 
@@ -21,14 +21,14 @@ const isLabFolder = (name: string): boolean =>
   /^lab\d-/.test(name) && fs.existsSync(path.join(ROOT, 'grader/labs', name));
 
 /** Whether a file belongs to a lab, judging by its path or else by the files next to it. */
-export function isFileOf(lab: Lab, file: string): boolean {
+export function isFileOf(lab: Lab, file: string, files = DISK): boolean {
   // Use the innermost one, because a whole submission may be in a folder named after a lab.
   const labFolder = file.split(/[\\/]/).findLast(isLabFolder);
   if (labFolder !== undefined) return labFolder === lab.folder;
   const fullPath = resolveDisplayPath(file);
   const { written } = listLabFiles(lab);
   return [fullPath, path.dirname(fullPath)].some((folder) =>
-    written.some((name) => fs.existsSync(path.join(folder, name))),
+    written.some((name) => files.findKind(path.join(folder, name))),
   );
 }
 
@@ -38,19 +38,23 @@ export const listLabFiles = ({ folder, given, parts }: Lab): Required<ProvidedFi
   written: [...new Set(parts.flatMap(({ files }) => files))],
 });
 
+export const findSiblingEntry = (dep: Lab, entry: string): string =>
+  path.join(path.dirname(entry), '..', dep.folder, 'index.ts');
+
 /** Returns a dependency's entry file: by default, the student's copy next to the submission. */
 function findDependencyEntry(
   lab: Lab,
   dep: Lab,
   entry: string,
   base: DependencySource | undefined,
+  files: SourceFiles,
 ): string {
   const referenceLabs = listReferenceLabs(lab, base);
   if (referenceLabs.includes(dep.id)) return solutionEntry(dep);
   if (base === 'mine') return studentEntry(dep);
-  if (base?.endsWith('.ts') && isFileOf(dep, base)) return resolveDisplayPath(base);
-  const sibling = path.join(path.dirname(entry), '..', dep.folder, 'index.ts');
-  if (!isCourseFile(entry) && fs.existsSync(path.dirname(sibling))) return sibling;
+  if (base?.endsWith('.ts') && isFileOf(dep, base, files)) return resolveDisplayPath(base);
+  const sibling = findSiblingEntry(dep, entry);
+  if (!isCourseFile(entry) && files.findKind(path.dirname(sibling))) return sibling;
   return referenceLabs.length > 0 ? studentEntry(dep) : solutionEntry(dep);
 }
 
@@ -58,11 +62,12 @@ export const chooseDependencyPrograms = (
   lab: Lab,
   entry: string,
   base?: DependencySource,
+  files = DISK,
 ): Dependencies =>
   Object.fromEntries(
     listDependencyLabs(lab).map((dep) => {
       const given = listLabFiles(dep);
-      return [dep.id, { entry: findDependencyEntry(lab, dep, entry, base), given }];
+      return [dep.id, { entry: findDependencyEntry(lab, dep, entry, base, files), given }];
     }),
   );
 
@@ -80,16 +85,28 @@ export type MissingStep = {
 /** The bundler turns `todo('A1')` into `(0, harness.todo)("A1")`, but keeps its line breaks. */
 const TODO_CALL = /\btodo\s*\)\(\s*["`](\w+)["`]\s*\)/g;
 
+type ParsedBundle = { readonly syntax: BundleSyntax; readonly mapper: StackMapper };
+const parsedBundles = new WeakMap<SubmissionBundle, ParsedBundle>();
+
+/** Parsing is slow, and Lab 5 searches the same bundle for two labs. */
+function parseOnce(bundle: SubmissionBundle): ParsedBundle {
+  const parsed = parsedBundles.get(bundle) ?? {
+    syntax: new BundleSyntax(bundle.code),
+    mapper: new StackMapper(bundle.map),
+  };
+  parsedBundles.set(bundle, parsed);
+  return parsed;
+}
+
 /** Finds a dependency's unimplemented steps by searching the bundled code, without running it. */
-export function findMissingSteps(lab: Lab, bundle: SubmissionBundle): MissingStep[] {
-  const code = blankComments(bundle.code);
-  const mapper = new StackMapper(bundle.map);
+export function findMissingSteps(lab: Lab, bundle: SubmissionBundle, files = DISK): MissingStep[] {
+  const { syntax, mapper } = parseOnce(bundle);
+  const code = syntax.uncommented;
   const isStudentCode = (place: SourceLocation | undefined): place is SourceLocation =>
     place !== undefined &&
-    isFileOf(lab, place.file) &&
+    isFileOf(lab, place.file, files) &&
     !lab.given.includes(path.basename(place.file));
   const findSource: FindSource = (line, column) => mapper.originalPlace(line, column);
-  const syntax = new BundleSyntax(code);
   const todos = findInBundle(code, TODO_CALL, findSource).flatMap(({ match, place }) =>
     isStudentCode(place) && syntax.isInIdentifier(match.index)
       ? [{ lab, step: match[1] ?? '', place }]

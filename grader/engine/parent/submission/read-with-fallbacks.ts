@@ -11,6 +11,7 @@ import { solutionEntry } from '../../../course/paths.ts';
 import { formatLabNames, isFixedBase, type DependencySource } from './base-names.ts';
 import { chooseDependencyPrograms, listStudentLabs } from './dependency-labs.ts';
 import { readSubmission, type Program, type Submission } from './submission.ts';
+import { DISK } from '../../../util/source-files.ts';
 
 /** Lists the subsets that aren't empty, smallest first. */
 const listSubsets = <T>(items: readonly T[]): T[][] =>
@@ -58,9 +59,10 @@ export async function readWithFallbacks(
   entry: string,
   base: DependencySource | undefined,
   runner: TaskRunner,
+  files = DISK,
 ): Promise<Submission | BundleError> {
-  const own = await readSubmission(lab, entry, base, runner);
-  const studentLabs = listStudentLabs(lab, chooseDependencyPrograms(lab, entry, base));
+  const own = await readSubmission(lab, entry, base, runner, { files });
+  const studentLabs = listStudentLabs(lab, chooseDependencyPrograms(lab, entry, base, files));
   const replaceable = studentLabs.filter((dep) => existsSync(solutionEntry(dep)));
   if (isFixedBase(base) || replaceable.length === 0 || own instanceof OverloadBundleError)
     return own;
@@ -68,7 +70,7 @@ export async function readWithFallbacks(
   let reading: Promise<Fallback[]> | undefined;
   const readOnce = (): Promise<Fallback[]> =>
     (reading ??= readFallbacks(replaceable, (replaced) =>
-      readSubmission(lab, entry, base, runner, replaced),
+      readSubmission(lab, entry, base, runner, { files, replaced }),
     ));
   const addFallbacks = (first: Submission): Submission => ({
     ...first,

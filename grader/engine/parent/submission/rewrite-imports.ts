@@ -1,8 +1,7 @@
 /** Lets the open tests load when a student's design doesn't have the skeleton's helpers. */
-import fs from 'node:fs';
 import path from 'node:path';
-import { readPlainFile } from '../../../util/plain-file.ts';
 import { findSkeleton } from '../../../course/skeletons.ts';
+import { DISK, type SourceFiles } from '../../../util/source-files.ts';
 
 /** Matches the path of a lab part's open test file. Vite uses forward slashes even on Windows. */
 export const OPEN_TEST = /\/labs\/lab[^/]+\/[a-z]-[^/]+\.test\.ts$/;
@@ -10,8 +9,8 @@ export const OPEN_TEST = /\/labs\/lab[^/]+\/[a-z]-[^/]+\.test\.ts$/;
 const NAMED_IMPORT = /^import \{([\w\s,]*)\} from ['"]\.\/([\w-]+\.ts)['"];?/gm;
 
 /** The browser editor can't delete a skeleton, so an empty file counts as removed too. */
-const isRemoved = (file: string): boolean =>
-  !fs.existsSync(file) || readPlainFile(file).text?.trim() === '';
+const isRemoved = (file: string, files: SourceFiles): boolean =>
+  !files.findKind(file) || files.read(file).text?.trim() === '';
 
 /**
  * Rewrites a test file's imports of student code to go through a loader function in
@@ -25,13 +24,14 @@ export function rewriteImports(
   testFile: string,
   folder: string,
   loader: { readonly name: 'importForTest' | 'importAndRecord'; readonly from: string },
+  files = DISK,
 ): string {
   const labFolder = path.dirname(testFile);
-  const entry = readPlainFile(path.join(labFolder, 'index.ts')).text ?? '';
+  const entry = files.read(path.join(labFolder, 'index.ts')).text ?? '';
   return text.replaceAll(NAMED_IMPORT, (statement, list: string, file: string, offset: number) => {
     if (findSkeleton(`labs/${path.basename(labFolder)}/${file}`) === undefined) return statement;
     const isRequired = entry.includes(`'./${file}'`);
-    const exists = !isRemoved(path.join(folder, file));
+    const exists = !isRemoved(path.join(folder, file), files);
     const [module, load] = [`module$${offset}`, `load$${offset}`];
     const bindings = list.split(',').flatMap((item) => {
       const [, name, local = name] = /^\s*(\w+)(?:\s+as\s+(\w+))?\s*$/.exec(item) ?? [];

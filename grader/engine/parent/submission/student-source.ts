@@ -3,11 +3,11 @@ import path from 'node:path';
 import type { EncodedSourceMap } from '@jridgewell/trace-mapping';
 import type { SubmissionBundle } from '../bundle/bundle-submission.ts';
 import { isInside } from '../../../util/find-file.ts';
-import { readPlainFile } from '../../../util/plain-file.ts';
 import { findProgramFolder, isCourseFile, type LabProgram } from '../bundle/program-folder.ts';
 import { toShownFile } from '../bundle/stack-mapper.ts';
 import { displayPath, PUZZLES_FOLDER, WORKSPACE } from '../../../course/paths.ts';
 import type { StudentSource } from '../../protocol/recording.ts';
+import type { SourceFiles } from '../../../util/source-files.ts';
 
 /** A puzzle (a find-the-bug exercise) hides the solutions to later parts in its `rest` folder. */
 const isHiddenByPuzzle = (file: string): boolean =>
@@ -23,8 +23,11 @@ const tidyLine = (line: string): string =>
 export function readStudentSource(
   { map, shims }: SubmissionBundle,
   programs: readonly LabProgram[],
+  sourceFiles: SourceFiles,
 ): StudentSource {
-  const folders = programs.filter(({ entry }) => !isCourseFile(entry)).map(findProgramFolder);
+  const folders = programs
+    .filter(({ entry }) => !isCourseFile(entry))
+    .map((program) => findProgramFolder(program, sourceFiles));
   const givenFiles = folders.flatMap(({ root, given: { files = [] } = {} }) =>
     files.map((file) => path.join(root, file)),
   );
@@ -40,8 +43,7 @@ export function readStudentSource(
   const files = sources.map((source, i) => {
     const shownPath = toShownFile(source ?? '');
     const file = path.resolve(WORKSPACE, shownPath);
-    // Prefer the source map's copy, because the file may have been edited since it was bundled.
-    const text = isShown(file) ? (sourcesContent?.[i] ?? readPlainFile(file).text) : undefined;
+    const text = isShown(file) ? (sourcesContent?.[i] ?? sourceFiles.read(file).text) : undefined;
     const lines = text?.split(/\r\n|[\n\r\u2028\u2029]/).map(tidyLine);
     const isInDependency = !shims && !isInside(file, folders[0]?.root ?? '');
     return lines ? { file: shownPath, lines, ...(isInDependency && { isInDependency }) } : null;

@@ -1,5 +1,5 @@
 /** Checks a submission and bundles it with the labs it depends on. */
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { describeModifiedHarnessFiles } from './provided-files.ts';
 import {
@@ -15,7 +15,6 @@ import {
   type SubmissionBundle,
 } from '../bundle/bundle-submission.ts';
 import { isCourseFile, type Dependencies } from '../bundle/program-folder.ts';
-import { readPlainFile } from '../../../util/plain-file.ts';
 import { findForbiddenSyntax } from '../bundle/refused-text.ts';
 import { describeReplacedFiles } from '../bundle/replaced-files.ts';
 import { describeMissingFiles } from '../bundle/use-skeletons.ts';
@@ -43,6 +42,7 @@ import { readStudentSource } from './student-source.ts';
 import { UsageError } from '../../../util/usage-error.ts';
 import { escapeControlChars } from '../../../util/escape-control-chars.ts';
 import { findPartOfScenario, type Lab, type Part } from '../../../kit/manifest.ts';
+import { DISK, type SourceFiles } from '../../../util/source-files.ts';
 
 /** A submission bundled with its dependencies, ready to run. */
 export type Program = SubmissionBundle & {
@@ -87,20 +87,20 @@ export type Submission = {
 export type ReadLabFile = (name: string) => { readonly file: string; readonly text: string };
 
 export const readLabFilesIn =
-  (folder: string): ReadLabFile =>
+  (folder: string, files = DISK): ReadLabFile =>
   (name) => {
     const file = path.join(folder, name);
-    return { file: displayPath(file), text: readPlainFile(file).text ?? '' };
+    return { file: displayPath(file), text: files.read(file).text ?? '' };
   };
 
 /**
  * Whether the course can supply the entry file. A submission outside `labs/` may omit any
  * course-provided file, including its entry.
  */
-const isGivenEntry = (entry: string, lab: Lab): boolean =>
+const isGivenEntry = (entry: string, lab: Lab, files: SourceFiles): boolean =>
   lab.given.includes(path.basename(entry)) &&
   path.dirname(entry) !== labFolder(lab) &&
-  existsSync(path.dirname(entry));
+  files.findKind(path.dirname(entry)) === 'folder';
 
 /** Lists the files the student didn't write: provided files, reference files and Node shims. */
 function listCourseFiles(lab: Lab, entry: string, bundle: SubmissionBundle): string[] {
@@ -123,12 +123,13 @@ async function bundleProgram(
   entry: string,
   deps: Dependencies,
   isFallback: boolean,
+  files: SourceFiles,
 ): Promise<Program> {
-  const bundle = await bundleSubmission(entry, listLabFiles(lab), deps);
+  const bundle = await bundleSubmission(entry, listLabFiles(lab), deps, { files });
   const mapper = new StackMapper(bundle.map, listCourseFiles(lab, entry, bundle));
   const mapStack = (stack: string) => mapper.mapStack(stack);
   const programs = [{ entry, given: listLabFiles(lab) }, ...Object.values(deps)];
-  const read = () => readStudentSource(bundle, programs);
+  const read = () => readStudentSource(bundle, programs, files);
   const studentLabs = listStudentLabs(lab, deps);
   const base = isFallback ? nameBase(lab, studentLabs) : undefined;
   let canPrint: boolean | undefined;
@@ -142,25 +143,32 @@ async function bundleProgram(
   };
 }
 
+type ReadOptions = {
+  /** Every bundle is built from these, including the ones that are built later. */
+  readonly files?: SourceFiles | undefined;
+  /** Makes this a fallback, which uses the reference for these labs despite `base`. */
+  readonly replaced?: readonly Lab[];
+};
+
 /**
  * Reads and checks a submission. Returns a BundleError if it can't be graded.
  * @param base whose code to use for the labs it depends on, such as the reference solution
  * @param runner runs a dependency, if that is the only way to tell whether a step is implemented
- * @param replaced makes this a fallback, which uses the reference for these labs despite `base`
  */
 export async function readSubmission(
   lab: Lab,
   entry: string,
   base?: DependencySource,
   runner?: TaskRunner,
-  replaced?: readonly Lab[],
+  options: ReadOptions = {},
 ): Promise<Submission | BundleError> {
-  if (!existsSync(entry) && !isGivenEntry(entry, lab))
+  const { files = DISK } = options;
+  if (!files.findKind(entry) && !isGivenEntry(entry, lab, files))
     return new BundleError([
       `there is no file ${displayPath(entry)}. Has it been moved or renamed?`,
     ]);
   try {
-    const submission = await openSubmission(lab, entry, base, runner, replaced);
+    const submission = await openSubmission(lab, entry, base, runner, options);
     const { code, map } = submission.program;
     const mapper = new StackMapper(map);
     const refused = findForbiddenSyntax(code, (line, column) => mapper.originalPlace(line, column));
@@ -187,9 +195,10 @@ async function listReplaceableSteps(
   lab: Lab,
   program: Program,
   runner: TaskRunner,
+  files: SourceFiles,
 ): Promise<MissingStep[]> {
   const replaceable = program.studentLabs.filter((dep) => existsSync(solutionEntry(dep)));
-  const missing = replaceable.flatMap((dep) => findMissingSteps(dep, program));
+  const missing = replaceable.flatMap((dep) => findMissingSteps(dep, program, files));
   for (const dep of replaceable)
     missing.push(...(await tryAddedFunctions(lab, dep, program, missing, runner)));
   return missing;
@@ -205,12 +214,12 @@ export async function openSubmission(
   entryFile: string,
   base?: DependencySource,
   runner: TaskRunner = createOneOffRunner(lab),
-  replaced: readonly Lab[] = [],
+  { files = DISK, replaced = [] }: ReadOptions = {},
 ): Promise<Submission> {
   // A test may write its path with forward slashes, even on Windows.
   const entry = entryFile.replaceAll('/', path.sep);
-  const requested = chooseDependencyPrograms(lab, entry, base);
-  const reference = chooseDependencyPrograms(lab, entry, 'solution');
+  const requested = chooseDependencyPrograms(lab, entry, base, files);
+  const reference = chooseDependencyPrograms(lab, entry, 'solution', files);
   const replace = (labs: readonly Lab[]): Dependencies => {
     const isReplaced = ([id]: [string, unknown]) => labs.some((dep) => dep.id === id);
     return { ...requested, ...Object.fromEntries(Object.entries(reference).filter(isReplaced)) };
@@ -219,19 +228,17 @@ export async function openSubmission(
   const isFallback = replaced.length > 0;
   const unavailable = listDependencyLabs(lab).filter((dep) => !existsSync(solutionEntry(dep)));
   assertDepsExist(lab, deps, unavailable);
-  const program = await bundleProgram(lab, entry, deps, isFallback);
-  const missing = await listReplaceableSteps(lab, program, runner);
+  const program = await bundleProgram(lab, entry, deps, isFallback, files);
+  const missing = await listReplaceableSteps(lab, program, runner, files);
   const missingByPart = new Map(lab.parts.map((part) => [part, findNeededSteps(part, missing)]));
   const bundleByKey = new Map([['', program]]); // Keyed by the IDs of the labs that lack a step.
   for (const steps of missingByPart.values()) {
     if (bundleByKey.has(toLabsKey(steps))) continue;
     const partDeps = replace([...replaced, ...steps.map((step) => step.lab)]);
-    bundleByKey.set(toLabsKey(steps), await bundleProgram(lab, entry, partDeps, isFallback));
+    bundleByKey.set(toLabsKey(steps), await bundleProgram(lab, entry, partDeps, isFallback, files));
   }
   const expectedLabs = base === undefined && !isCourseFile(entry) ? listDependencyLabs(lab) : [];
-  const unsubmittedLabs = expectedLabs.filter(
-    (dep) => !listStudentLabs(lab, requested).includes(dep),
-  );
+  const submittedLabs = listStudentLabs(lab, requested);
   const findProgram = (part: Part | undefined): Program =>
     bundleByKey.get(toLabsKey((part && missingByPart.get(part)) ?? [])) ?? program;
   return {
@@ -239,16 +246,17 @@ export async function openSubmission(
     forPart: (id) => findProgram(lab.parts.find((part) => part.id === id)),
     forScenario: (id) => findProgram(findPartOfScenario(lab, id)),
     ...(unavailable.length === 0 && {
-      bundleOnReference: () => bundleProgram(lab, entry, reference, true).catch(ignoreBuildError),
+      bundleOnReference: () =>
+        bundleProgram(lab, entry, reference, true, files).catch(ignoreBuildError),
     }),
     describeSubstitutions: (parts) => [
-      ...describeAbsentLabs(unsubmittedLabs),
+      ...describeAbsentLabs(expectedLabs.filter((dep) => !submittedLabs.includes(dep))),
       ...describeMissingSteps(missingByPart, parts),
     ],
     listWarnings: (parts) => listWarnings(program, entry, lab, parts),
-    bundleTests: async (part) => (program.shims ? [] : bundleTests(lab, part, entry, deps)),
-    readFile: readLabFilesIn(path.dirname(entry)),
-    isEdited: (part) => isEditedPart(lab, part, entry, program),
+    bundleTests: async (part) => (program.shims ? [] : bundleTests(lab, part, entry, deps, files)),
+    readFile: readLabFilesIn(path.dirname(entry), files),
+    isEdited: (part) => isEditedPart(lab, part, entry, program, files),
   };
 }
 
@@ -257,11 +265,15 @@ async function bundleTests(
   part: Part,
   entry: string,
   deps: Dependencies,
+  files: SourceFiles,
 ): Promise<TestBundle[]> {
   if (path.basename(entry) !== 'index.ts' || isCourseFile(entry)) return [];
-  const bundles = findTableTestFiles(lab, [part]).map(async (file) => {
-    const plugin = useTestAsEntry(file, realpathSync(path.dirname(entry)));
-    const built = bundleSubmission(entry, listLabFiles(lab), deps, [plugin]);
+  const bundles = findTableTestFiles(lab, [part], files).map(async (file) => {
+    const plugin = useTestAsEntry(file, files.resolveLinks(path.dirname(entry)), files);
+    const built = bundleSubmission(entry, listLabFiles(lab), deps, {
+      files,
+      extraPlugins: [plugin],
+    });
     return { name: path.basename(file), bundle: await built.catch((error: Error) => error) };
   });
   return Promise.all(bundles);
