@@ -14,12 +14,10 @@ export function findPlayEntry(lab: Lab, play: Play): string {
 }
 
 /** Returns the entry files, by name, of the reference solution and the programs that plays run. */
-export const findCoursePrograms = async (lab: Lab): Promise<ReadonlyMap<string, string>> =>
+export const findCoursePrograms = (lab: Lab, plays: readonly Play[]): ReadonlyMap<string, string> =>
   new Map([
     ['reference', solutionEntry(lab)],
-    ...(await loadPlays(lab)).map(
-      (play) => [providedProgramName(play), findPlayEntry(lab, play)] as const,
-    ),
+    ...plays.map((play) => [providedProgramName(play), findPlayEntry(lab, play)] as const),
   ]);
 
 /** The exports of a lab's `play.ts`. An experiment tabulates the results of many runs. */

@@ -28,7 +28,8 @@ export async function findPlayUrls(pages: readonly SitePage[]): Promise<PlayUrls
   );
   const addresses = new Map<string, string>();
   for (const lab of LABS) {
-    const [first] = await loadPlays(lab);
+    // Students edit the plays. Building the lab's figures reports any error in them.
+    const [first] = await loadPlays(lab).catch(() => []);
     // Iterate in reverse, so that the first note wins if several show the same play.
     for (const run of runs.filter((one) => one.lab === lab.id).toReversed()) {
       const story = run.story ?? first?.id ?? '';

@@ -8,15 +8,17 @@ import vm from 'node:vm';
 import { transform, type Plugin } from 'esbuild';
 import { packageFolder, ROOT, solutionEntry } from '../../course/paths.ts';
 import { describePlayEdits, readPlayTexts } from '../../programs/edited-plays.ts';
-import { hasPlayFile, loadPlayFile, loadPlays } from '../../programs/plays.ts';
+import { hasPlayFile, type PlayFile } from '../../programs/plays.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { findView } from '../../viewer/file/run-page-file.ts';
 import { treeShakePlugin } from '../../viewer/file/tree-shake-plugin.ts';
-import { bundleEntries, type Entries } from './bundle-entries.ts';
+import { bundleEntries } from './bundle-entries.ts';
 import { declarePrograms, listCompletedSteps } from './programs.ts';
 import { findEngine, type FigurePlay } from './run/figure-engine.ts';
 import { recordingFile, writeRecording } from './run/recordings.ts';
 import { NO_CHANGES } from './run/run-changes.ts';
+import { evaluatePlays, useBrowserKit } from './evaluate-plays.ts';
+import { describeSourceFailure } from './describe-source-failure.ts';
 
 export type Figures = {
   readonly js: string;
@@ -26,14 +28,6 @@ export type Figures = {
 };
 
 const PAGE = 'grader/site/figures/page';
-
-/** Resolves `#kit` to a browser-safe subset, because the full kit loads programs from disk. */
-const useBrowserKit: Plugin = {
-  name: 'kit of the page',
-  setup({ onResolve }) {
-    onResolve({ filter: /^#kit$/ }, () => ({ path: path.join(ROOT, 'grader/kit/plays.ts') }));
-  },
-};
 
 /**
  * Generates a lab's engine script. It's separate because it is large, and recorded runs can be
@@ -54,12 +48,12 @@ const writeEngineScript = (lab: Lab, completedSteps: readonly string[]): string 
  * Generates the script that displays a lab's figures.
  * @param recorded the IDs of the plays that have a prerecorded run
  */
-async function writePageScript(
+function writePageScript(
   lab: Lab,
+  file: PlayFile,
   recorded: readonly string[],
   own: boolean,
-): Promise<string> {
-  const file = await loadPlayFile(lab);
+): string {
   const texts = readPlayTexts(lab);
   const describeEdits = (id: string) => (own ? describePlayEdits(id, texts) : undefined);
   const plays = file.plays.map(
@@ -94,62 +88,79 @@ async function buildStyle(): Promise<string> {
 /** Imports polyfills for older browsers. They're needed only when running a student's code. */
 const IMPORT_BUILT_INS = `import './grader/engine/language/built-ins.ts';`;
 
-/** Builds each lab's engine script, keyed by lab ID. */
-async function buildEngines(own: boolean): Promise<Entries> {
-  const entries = LABS.map((lab) => [
-    lab.id,
-    own
-      ? IMPORT_BUILT_INS + writeEngineScript(lab, listCompletedSteps(lab))
-      : writeEngineScript(lab, []),
-  ]);
-  const scripts = await bundleEntries(Object.fromEntries(entries) as Entries, {
-    platform: 'browser',
-    plugins: [useBrowserKit],
-  });
-  const programs = await declarePrograms(own);
+async function bundleScript(source: string, plugins: Plugin[] = []): Promise<string> {
+  const { script = '' } = await bundleEntries({ script: source }, { platform: 'browser', plugins });
+  return script;
+}
+
+async function buildEngine(lab: Lab, { plays }: PlayFile, own: boolean): Promise<string> {
+  const source = own
+    ? IMPORT_BUILT_INS + writeEngineScript(lab, listCompletedSteps(lab))
+    : writeEngineScript(lab, []);
+  const script = await bundleScript(source, [useBrowserKit]);
   // Programs shadow globals using `with`, so they must stay outside the strict-mode bundle.
-  const wrapped = LABS.map(({ id }) => [
-    id,
-    `(() => {\n${programs[id]}\n(() => {${scripts[id]}})();\n})();\n`,
-  ]);
-  return Object.fromEntries(wrapped) as Entries;
+  return `(() => {\n${await declarePrograms(lab, plays, own)}\n(() => {${script}})();\n})();\n`;
 }
 
 /** Runs and records each of a lab's plays, using the same engine script that the browser loads. */
-async function recordPlays(lab: Lab, engineScript: string): Promise<ReadonlyMap<string, string>> {
+async function recordPlays(
+  lab: Lab,
+  { plays }: PlayFile,
+  engineScript: string,
+): Promise<ReadonlyMap<string, string>> {
   vm.runInThisContext(engineScript);
   const recordings = new Map<string, string>();
-  for (const { id } of await loadPlays(lab)) {
+  for (const { id } of plays) {
     const run = await findEngine(lab.id)?.runPlay(id, NO_CHANGES);
     if (run) recordings.set(id, writeRecording(lab.id, id, run));
   }
   return recordings;
 }
 
-/**
- * Builds the figures for all notes.
- * @param own whether to use the student's code for completed steps. If so, every run is simulated
- * in the browser; otherwise the default runs are recorded at build time
- */
-export async function buildFigures({ own = false } = {}): Promise<Figures> {
-  const engines = await buildEngines(own);
-  const parts: Record<string, string> = {};
-  const pages: Record<string, string> = {};
-  for (const lab of LABS) {
-    const engine = engines[lab.id] ?? '';
-    parts[`engine-${lab.id}.js`] = engine;
-    const recordings = own ? new Map<string, string>() : await recordPlays(lab, engine);
-    for (const [play, script] of recordings) parts[recordingFile(lab.id, play)] = script;
-    pages[lab.id] = await writePageScript(lab, [...recordings.keys()], own);
-  }
-  const options = { platform: 'browser' } as const;
-  const [shown, { loader = '', chart = '' }] = await Promise.all([
-    bundleEntries(pages, { ...options, plugins: [useBrowserKit, treeShakePlugin] }),
-    bundleEntries(
-      { loader: `import './${PAGE}/loader.ts';`, chart: `import './${PAGE}/chart.ts';` },
-      options,
+async function buildLabParts(lab: Lab, own: boolean): Promise<Figures['parts']> {
+  const file = await evaluatePlays(lab);
+  const engine = await buildEngine(lab, file, own);
+  const recordings = own ? new Map<string, string>() : await recordPlays(lab, file, engine);
+  const page = writePageScript(lab, file, [...recordings.keys()], own);
+  return {
+    [`engine-${lab.id}.js`]: engine,
+    [`figures-${lab.id}.js`]: await bundleScript(page, [useBrowserKit, treeShakePlugin]),
+    ...Object.fromEntries(
+      [...recordings].map(([play, text]) => [recordingFile(lab.id, play), text]),
     ),
-  ]);
-  for (const [id, script] of Object.entries(shown)) parts[`figures-${id}.js`] = script;
-  return { js: loader, css: await buildStyle(), parts: { ...parts, 'figures-chart.js': chart } };
+  };
+}
+
+export type FigureOptions = {
+  /**
+   * Whether to use the student's code for completed steps. If so, every run is simulated in the
+   * browser. Otherwise the default runs are recorded at build time.
+   */
+  readonly own?: boolean;
+  /** Takes the description of an error in a file that students edit. */
+  readonly onProblem?: (problem: string) => void;
+};
+
+/** Builds the figures for all notes. With `onProblem`, a lab that fails keeps its text figures. */
+export async function buildFigures({
+  own = false,
+  onProblem,
+}: FigureOptions = {}): Promise<Figures> {
+  const parts = { 'figures-chart.js': await bundleScript(`import './${PAGE}/chart.ts';`) };
+  for (const lab of LABS) {
+    const built = await buildLabParts(lab, own).catch(async (error: unknown) => {
+      if (!onProblem) throw error;
+      const problem = `Lab ${lab.id.slice(3)}'s figures can't run. ${describeSourceFailure(error)}`;
+      onProblem(problem);
+      const script = `import { showProblem } from './${PAGE}/show-problem.ts';
+        showProblem('${lab.id}', ${JSON.stringify(problem)});`;
+      return { [`figures-${lab.id}.js`]: await bundleScript(script) };
+    });
+    Object.assign(parts, built);
+  }
+  return {
+    js: await bundleScript(`import './${PAGE}/loader.ts';`),
+    css: await buildStyle(),
+    parts,
+  };
 }

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { ROOT } from '../../course/paths.ts';
+import { useOriginals } from '../../course/use-originals.mjs';
 
 /** Source code for each entry point, keyed by name. Imports resolve from the repository root. */
 export type Entries = Readonly<Record<string, string>>;
@@ -35,7 +36,7 @@ export async function bundleEntries(
     write: false,
     logLevel: 'silent',
     ...options,
-    plugins: [provideEntries(entries), ...plugins],
+    plugins: [provideEntries(entries), ...plugins, useOriginals(ROOT)],
   });
   return Object.fromEntries(
     outputFiles.map(({ path: file, text }) => [path.basename(file, '.js'), text]),

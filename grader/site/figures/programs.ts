@@ -11,7 +11,8 @@ import { findCoursePrograms } from '../../programs/plays.ts';
 import { readStepRecord } from '../../practice/saved/step-record.ts';
 import { openSubmission, type Submission } from '../../engine/parent/submission/submission.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
-import { bundleEntries, type Entries } from './bundle-entries.ts';
+import { bundleEntries } from './bundle-entries.ts';
+import type { Play } from '../../kit/plays.ts';
 
 /**
  * Wraps a program in a function, so that it can be reevaluated each time a node starts. As in the
@@ -77,29 +78,23 @@ export const listCompletedSteps = (lab: Lab): string[] =>
   [...readStepRecord(lab.id)].flatMap(([step, state]) => (state === 'complete' ? [step] : []));
 
 /**
- * Generates a script for each lab that declares its programs in `figurePrograms`.
+ * Generates a script that declares a lab's programs in `figurePrograms`.
  * @param isOwn whether to include the student's programs as well as the course's
  */
-export async function declarePrograms(isOwn: boolean): Promise<Entries> {
-  const course = new Map<string, ReadonlyMap<string, string>>();
-  for (const lab of LABS) {
-    // If the solutions have been removed, only the student's programs are available.
-    const isComplete = fs.existsSync(solutionEntry(lab));
-    course.set(lab.id, isComplete ? await findCoursePrograms(lab) : new Map());
-  }
-  const sources = [...course].map(([id, entries]) => [id, importPrograms(entries)]);
-  const codes = await bundleEntries(Object.fromEntries(sources) as Entries, {
-    globalName: EXPORTS_VARIABLE,
-    platform: 'neutral',
-    plugins: [useReference],
-  });
-  const declared: Record<string, string> = {};
-  for (const lab of LABS) {
-    const names = [...(course.get(lab.id)?.keys() ?? [])];
-    // Bundle one lab at a time. Parallel builds could time out, which counts as a build failure.
-    const own = isOwn ? await writeOwnPrograms(lab) : '{}';
-    const ours = writeCoursePrograms(names, codes[lab.id] ?? '');
-    declared[lab.id] = `const figurePrograms = { ...${ours}, ...${own} };`;
-  }
-  return declared;
+export async function declarePrograms(
+  lab: Lab,
+  plays: readonly Play[],
+  isOwn: boolean,
+): Promise<string> {
+  // If the solutions have been removed, only the student's programs are available.
+  const course = fs.existsSync(solutionEntry(lab))
+    ? findCoursePrograms(lab, plays)
+    : new Map<string, string>();
+  const { code = '' } = await bundleEntries(
+    { code: importPrograms(course) },
+    { globalName: EXPORTS_VARIABLE, platform: 'neutral', plugins: [useReference] },
+  );
+  const own = isOwn ? await writeOwnPrograms(lab) : '{}';
+  const ours = writeCoursePrograms([...course.keys()], code);
+  return `const figurePrograms = { ...${ours}, ...${own} };`;
 }

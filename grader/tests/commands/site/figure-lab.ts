@@ -8,7 +8,7 @@ import type { FigureLab } from '../../../site/figures/run/run-play.ts';
 export async function loadFigureLab(lab: Lab): Promise<FigureLab> {
   const { plays, experiments = [] } = await loadPlayFile(lab);
   const programs = new Map<string, NodeProgram>();
-  for (const [name, entry] of await findCoursePrograms(lab))
+  for (const [name, entry] of findCoursePrograms(lab, plays))
     programs.set(name, await loadProgram(entry, lab));
   return {
     id: lab.id,
