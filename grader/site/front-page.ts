@@ -16,7 +16,7 @@ type CallToAction = {
   readonly remark: Html;
 };
 
-/** Chooses the call to action. The page's script overrides it if the editor has saved progress. */
+/** Chooses the call to action. The page's script overrides it if the editor was used last. */
 function chooseCallToAction({ labs, current }: Progress, pages: readonly SitePage[]): CallToAction {
   const open = findUnfinishedLab(
     labs.filter(({ isTaken }) => isTaken),

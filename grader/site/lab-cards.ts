@@ -6,6 +6,7 @@ import { html, type Html } from './html.ts';
 import { pointsOf, type LabProgress, type Progress } from './progress.ts';
 import { STEP_STYLES } from './page/step-styles.ts';
 import { findLabPage, findStepUrl } from './step-url.ts';
+import { renderFailureFolds } from './failure-folds.ts';
 
 /** Renders a part's steps. Each step's status is conveyed by its border, color and text. */
 function renderPart(part: Part, { lab, status }: LabProgress, pages: readonly SitePage[]): Html {
@@ -59,6 +60,7 @@ async function renderCard(one: LabProgress, { pages }: Chapter): Promise<Html> {
     class="${isStarted ? 'lab started' : 'lab'}"
     data-lab="${lab.id}"
     data-outline="${editor && outline}"
+    data-time="${one.time ?? 0}"
   >
     <h3 id="${lab.id}">
       <small>Lab ${lab.id.slice(3)}${lab.elective ? ', an elective' : ''}</small> ${lab.title}
@@ -67,7 +69,10 @@ async function renderCard(one: LabProgress, { pages }: Chapter): Promise<Html> {
     <ul class="parts">
       ${lab.parts.map((part) => renderPart(part, one, pages))}
     </ul>
-    ${renderPoints(one)} ${plot?.own.length ? renderCostPlot(plot) : undefined}
+    <div class="standing">
+      ${renderPoints(one)} ${one.time ? html`<p><small>Your code in labs/</small></p>` : undefined}
+      ${await renderFailureFolds(one)} ${plot?.own.length ? renderCostPlot(plot) : undefined}
+    </div>
     <p class="doors">
       ${editor && html`<a class="editor" href="${editor.file}">Open the editor</a>`}
       <a href="${lab.id}.html">Assignment</a>

@@ -1,23 +1,26 @@
 /** Reads the student's progress from `.grades/`. */
-import { computeLabStatus } from '../engine/parent/score/lab-status.ts';
-import { readClaimRecord } from '../practice/saved/claim-record.ts';
+import { computeLabStatus, findUnfinishedLab } from '../engine/parent/score/lab-status.ts';
 import { isInStudentCopy } from '../course/install/handout.ts';
-import { findCurrentLab, readBestScore, readLastReport } from '../practice/saved/grade-reports.ts';
-import { countLatestPoints, readScenarioRecord } from '../practice/saved/scenario-record.ts';
+import { computeHistoryStatus, countLatestPoints } from '../practice/progress/lab-history.ts';
 import {
-  findOutdatedFailures,
-  readPassHashes,
-  findOutdatedParts,
-} from '../practice/saved/pass-record.ts';
-import { readStepRecord } from '../practice/saved/step-record.ts';
+  findActiveTime,
+  findCurrentLab,
+  readBestScore,
+  readLastReport,
+} from '../practice/saved/grade-reports.ts';
+import { readLabHistory } from '../practice/saved/history-files.ts';
+import { hashLabCode } from '../practice/saved/program-files.ts';
 import type { CourseState } from '../formats/text/progress-lines.ts';
 import { ASSIGNED_LABS, type Lab, type Part } from '../labs/index.ts';
 import type { SitePage } from './course.ts';
-import { listUnprovenParts } from '../practice/progress/pass-history.ts';
 
 export type LabProgress = CourseState & {
   /** False for an elective that the student hasn't started or chosen to begin with. */
   readonly isTaken: boolean;
+  /** When `labs/` was last graded or reset, in milliseconds since 1970. It's 0 if it never was. */
+  readonly time?: number;
+  /** The rule or verdict with which each failing step failed. */
+  readonly failing?: ReadonlyMap<string, string>;
 };
 
 export type Progress = {
@@ -46,26 +49,24 @@ export function readLabProgress(lab: Lab): LabProgress {
   const best = Math.max(sum(parts.map(bestOf)), readBestScore(lab.id) ?? 0);
   const { scenarios = [], errors } = readLastReport(lab) ?? {};
   // Fall back on the last report, because older releases saved only the last run's results.
-  const last = errors ? [] : scenarios.filter(({ verdict }) => verdict !== 'broken');
-  const latest = new Map([
-    ...last.map((row) => [row.id, row] as const),
-    ...readScenarioRecord(lab),
-  ]);
-  const counted = sum(parts.map((part) => countLatestPoints(part, latest, bestOf(part))));
-  const points = latest.size === 0 ? best : counted;
-  const record = readStepRecord(lab.id);
-  const status = computeLabStatus({
-    lab,
-    rows: last,
-    record,
-    outdatedSteps: findOutdatedParts(lab, record).flatMap(({ steps }) => steps.map(({ id }) => id)),
-    outdatedFailures: findOutdatedFailures(lab),
-    unprovenParts: listUnprovenParts(lab, readPassHashes(lab)),
-    verdicts: new Map([...latest].map(([id, { verdict }]) => [id, verdict])),
-    claims: readClaimRecord(lab),
-  });
+  const rows = errors ? [] : scenarios.filter(({ verdict }) => verdict !== 'broken');
+  const history = readLabHistory(lab);
+  const results = new Map([...rows.map((row) => [row.id, row] as const), ...history.results]);
+  const counted = sum(parts.map((part) => countLatestPoints(part, results, bestOf(part))));
+  const points = results.size === 0 ? best : counted;
+  // Hashing takes a while, and most labs have no result that could be out of date.
+  const codeHash = history.record.size + history.failing.size > 0 ? hashLabCode(lab) : '';
+  const status = computeHistoryStatus(lab, { ...history, rows, results }, codeHash);
   const isTaken = !lab.elective || status.startedParts.length > 0;
-  return { lab, points, status, isTaken, ...(best > points && { best }) };
+  return {
+    lab,
+    points,
+    status,
+    isTaken,
+    failing: history.failing,
+    time: findActiveTime(lab),
+    ...(best > points && { best }),
+  };
 }
 
 export const createEmptyProgress = (): Progress => ({
@@ -87,4 +88,15 @@ export function readProgress(): Progress {
   const shown = labs.map((one) => (one.lab === last ? { ...one, isTaken: true } : one));
   const current = shown.find(({ lab }) => lab === last);
   return { labs: shown, ...(current && { current }) };
+}
+
+/** Chooses the lab to go on with after a complete one, but not an earlier lab that was skipped. */
+export function findLabAfter({ id }: Lab): Lab | undefined {
+  const labs = readProgress().labs.filter(({ isTaken }) => isTaken);
+  const next = findUnfinishedLab(
+    labs,
+    labs.find(({ lab }) => lab.id === id),
+  );
+  if (!next || next.lab.id === id) return undefined;
+  return next.lab.id > id || next.status.startedParts.length > 0 ? next.lab : undefined;
 }

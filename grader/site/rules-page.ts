@@ -87,7 +87,7 @@ export async function renderAllRules(lab: Lab, pages: readonly SitePage[]): Prom
 }
 
 /** Returns a rule's URL. Inherited rules have a prefix (`raft/one-vote`) that the anchor omits. */
-const findRuleUrl = ({ id, lab: lower }: Rule, lab: Lab): string =>
+export const findRuleUrl = ({ id, lab: lower }: Rule, lab: Lab): string =>
   lower === undefined
     ? `${lab.id}-rules.html#${id}`
     : `${lower}-rules.html#${id.replace(/.*\//, '')}`;

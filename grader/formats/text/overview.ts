@@ -13,6 +13,7 @@ import {
   isUnfinished,
   lacksTotal,
 } from '../../engine/parent/score/part-state.ts';
+import { findUnfinishedLab } from '../../engine/parent/score/lab-status.ts';
 
 /** Formats the overview of all labs. */
 
@@ -47,23 +48,14 @@ export function labLine({ result, isSkeleton }: FinishedGrade, style: TerminalSt
   return `${style.bold(name)}${formatSum([result])}   ${state}`;
 }
 
-/**
- * Chooses an unfinished lab to work on next. Started labs come first, and among those, the one that
- * was graded most recently. Labs that the student has skipped come last.
- */
+/** Finds the grade of the lab to work on next. @param last the lab that the student was in */
 export function findNextLab(
   grades: readonly FinishedGrade[],
   last: Lab | undefined,
 ): FinishedGrade | undefined {
-  const labs = grades.map((grade) => ({ grade, ...computeGradeStatus(grade) }));
-  const open = labs.filter(({ next }) => next);
-  const started = open.filter(({ startedParts }) => startedParts.length > 0);
-  const urgent = started.filter(({ next }) => !next?.unclaimed);
-  const ahead = open.filter(({ grade }) => grade.result.lab.id >= (last?.id ?? ''));
-  return (
-    urgent.find(({ grade }) => grade.result.lab.id === last?.id) ??
-    [...urgent, ...started, ...ahead, ...open][0]
-  )?.grade;
+  const labs = grades.map((grade) => ({ grade, status: computeGradeStatus(grade) }));
+  const current = last && labs.find(({ grade }) => grade.result.lab.id >= last.id);
+  return findUnfinishedLab(labs, current)?.grade;
 }
 
 /** Suggests what to do next. */

@@ -1,7 +1,5 @@
 /** Records each part's *claims*: the faults that the student's program declares it tolerates. */
 import type { Lab } from '../../kit/manifest.ts';
-import type { RowState } from '../../engine/parent/score/remaining-rows.ts';
-import { listClaims } from '../progress/history-updates.ts';
 import { createLabRecord } from './lab-record.ts';
 
 /** Keyed by part and fault, such as `C death`. */
@@ -12,9 +10,6 @@ const RECORD = createLabRecord('claims.txt', /^(\S+) (\S+ \S+) (claimed|unclaime
 
 export const readClaimRecord = ({ id }: Lab): ClaimRecord =>
   new Map([...RECORD.read(id)].map(([key, state]) => [key, state === 'claimed']));
-
-export const recordClaims = (lab: Lab, rows: readonly RowState[]): void =>
-  saveClaims(lab, listClaims(lab, rows));
 
 export const saveClaims = ({ id }: Lab, claims: ClaimRecord): void =>
   RECORD.save(

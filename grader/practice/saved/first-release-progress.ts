@@ -1,7 +1,7 @@
 /** Migrates progress from the first release, which saved reports but no step or part records. */
 import { stepProgress } from '../../engine/parent/score/score.ts';
 import { readLastReport, saveBestScore } from './grade-reports.ts';
-import { readStepRecord, recordSteps } from './step-record.ts';
+import { readStepRecord, saveStepStates } from './step-record.ts';
 import { takeNotices } from './stored-file.ts';
 import type { Lab } from '../../kit/manifest.ts';
 
@@ -11,7 +11,9 @@ function recordProgress(lab: Lab): void {
   const { scenarios, parts } = report;
   // Ignore reports with only one scenario or one seed, which can't prove that a step is complete.
   if (scenarios.length < 2 || scenarios.every(({ seeds }) => seeds.asked < 2)) return;
-  if (readStepRecord(lab.id).size === 0) recordSteps(lab.id, stepProgress(lab, scenarios));
+  const complete = stepProgress(lab, scenarios).filter(({ done }) => done);
+  if (readStepRecord(lab.id).size === 0)
+    saveStepStates(lab.id, new Map(complete.map(({ step }) => [step, 'complete'])));
   for (const { part, score } of parts) saveBestScore(lab.id + part, score);
 }
 

@@ -17,12 +17,10 @@ import {
   type DependencyContext,
   type FailureDetails,
   type GradedScenario,
-  type StepProgress,
 } from '../../engine/parent/score/score.ts';
 import { isPrint } from '../../engine/protocol/print-log.ts';
 import { shownRun } from '../../engine/parent/score/shown-run.ts';
 import type { Violation } from '../../kit/monitor.ts';
-import { recordSteps } from './step-record.ts';
 import { writeFileAtomic } from '../../util/write-file-atomic.ts';
 import type { Proof } from '#harness';
 import { findLineOfEvent } from '../../engine/parent/evidence/evidence.ts';
@@ -228,7 +226,7 @@ const findChangeTime = (file: string): number =>
   fs.existsSync(file) ? fs.statSync(file).mtimeMs : 0;
 
 /** When a lab was last graded or reset, or 0 if it never was. */
-const findActiveTime = ({ id }: Lab): number =>
+export const findActiveTime = ({ id }: Lab): number =>
   Math.max(findChangeTime(reportFile(id)), findChangeTime(resetMark(id)));
 
 const readReport = (name: string, labs: readonly Lab[]): GradeReport | undefined =>
@@ -257,15 +255,10 @@ export function saveBestScore(name: string, score: number): number | undefined {
   return previousBest;
 }
 
-/** Saves the report and step results. For a whole lab, also returns the previous best score. */
-export function saveReport(
-  report: GradeReport,
-  isWholeLab: boolean,
-  steps: readonly StepProgress[],
-): number | undefined {
+/** Saves the report. For a whole lab, also returns the previous best score. */
+export function saveReport(report: GradeReport, isWholeLab: boolean): number | undefined {
   writeReport(report.lab, report);
   fs.rmSync(resetMark(report.lab), { force: true });
-  recordSteps(report.lab, steps);
   return isWholeLab ? saveBestScore(report.lab, report.score) : undefined;
 }
 

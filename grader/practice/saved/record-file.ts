@@ -11,9 +11,12 @@ import path from 'node:path';
 import { GRADES_FOLDER } from '../../course/paths.ts';
 import { addNotice, readStored } from './stored-file.ts';
 
-/** Reads a record's lines. Lines that don't match `pattern` are skipped with a warning. */
+/**
+ * Reads a record's lines. Lines that don't match `pattern` are skipped with a warning.
+ * @param name a file in `.grades`, or an absolute path
+ */
 export function readRecord(name: string, pattern?: RegExp): string[] {
-  const file = path.join(GRADES_FOLDER, name);
+  const file = path.resolve(GRADES_FOLDER, name);
   const lines = readStored(file, (text) => text.split(/\r?\n/)) ?? [];
   if (!pattern) return lines;
   const invalid = lines.flatMap((line, index) =>
@@ -30,7 +33,7 @@ export function readRecord(name: string, pattern?: RegExp): string[] {
 
 export function addToRecord(name: string, lines: readonly string[]): void {
   if (lines.length === 0) return;
-  const file = path.join(GRADES_FOLDER, name);
+  const file = path.resolve(GRADES_FOLDER, name);
   fs.mkdirSync(path.dirname(file), { recursive: true });
   const before = fs.existsSync(file) ? fs.readFileSync(file) : Buffer.alloc(0);
   const encoding = before[0] === 0xff && before[1] === 0xfe ? 'utf16le' : 'utf8';

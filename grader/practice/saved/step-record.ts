@@ -1,7 +1,5 @@
 /** Records each step's status, so that a later regression doesn't erase the student's progress. */
 import { addToRecord, readRecord } from './record-file.ts';
-import type { StepProgress } from '../../engine/parent/score/score.ts';
-import { findNewStepState } from '../progress/history-updates.ts';
 
 /** The steps that were complete at some point, and whether they still are. */
 export type StepRecord = ReadonlyMap<string, 'complete' | 'broken'>;
@@ -20,16 +18,7 @@ export function readStepRecord(lab: string): StepRecord {
   return record;
 }
 
-export function recordSteps(lab: string, steps: readonly StepProgress[]): void {
-  const record = readStepRecord(lab);
-  const lines = steps.flatMap((progress) => {
-    const state = findNewStepState(record, progress);
-    return state ? [`${lab} ${progress.step} ${state}`] : [];
-  });
-  addToRecord(RECORD, lines);
-}
-
-/** Sets the states of some steps without grading them. A step without a state is unwritten. */
+/** Sets the states of some steps. A step without a state is unwritten. */
 export function saveStepStates(
   lab: string,
   states: ReadonlyMap<string, 'complete' | 'broken' | undefined>,

@@ -8,12 +8,20 @@ import {
   type GradingHistory,
   type LabStatus,
 } from '../../engine/parent/score/lab-status.ts';
-import { STEP_STYLES } from './step-styles.ts';
-import { toPassHashes, readHistory, toGradingHistory } from '../storage/history.ts';
+import { EDITOR_STEP_STYLES } from './step-styles.ts';
+import { describePoints, readHistory, toLabHistory } from '../storage/history.ts';
 import { KEY_PREFIX } from '../storage/safe-storage.ts';
-import { listUnprovenParts } from '../../practice/progress/pass-history.ts';
+import { applyToCode } from '../../practice/progress/lab-history.ts';
 
-type Card = { readonly card: HTMLElement; readonly status: LabStatus; readonly isTaken: boolean };
+/** A lab's card, and the progress of the code in the editor. */
+type Card = {
+  readonly card: HTMLElement;
+  readonly status: LabStatus;
+  readonly points: string;
+  readonly isTaken: boolean;
+  /** When the editor last graded the lab: 0 if it never did, and 1 if the time is unknown. */
+  readonly time: number;
+};
 
 const storage = {
   get(key: string): string | undefined {
@@ -33,28 +41,36 @@ function readCard(card: HTMLElement): Card {
   const outdatedSteps = storage.get(`old:${id}`)?.split(' ') ?? Object.keys(history.steps);
   const lab = JSON.parse(outline) as GradingHistory['lab'] & { readonly elective: boolean };
   const status = computeLabStatus({
-    lab,
-    ...toGradingHistory(history),
+    ...applyToCode(lab, toLabHistory(history), ''),
     outdatedSteps,
     outdatedFailures: outdatedSteps,
-    unprovenParts: listUnprovenParts(lab, toPassHashes(history)),
   });
-  return { card, status, isTaken: !lab.elective || status.startedParts.length > 0 };
+  const isStarted = status.startedParts.length > 0;
+  const points = isStarted ? describePoints(lab, history) : '';
+  const time = Number(history.time) || Number(isStarted);
+  return { card, status, points, isTaken: !lab.elective || isStarted, time };
 }
+
+/** When the code in `labs/` was last graded, or 0. */
+const readDiskTime = (card: HTMLElement): number => Number(card.dataset['time']);
 
 const findLink = (card: HTMLElement, step: string): HTMLAnchorElement | null =>
   card.querySelector(`[data-step="${step}"]`);
 
-function markSteps({ card, status }: Card): void {
-  if (status.startedParts.length > 0) card.classList.add('started');
+/** Replaces the progress of the code in `labs/`, which is a different program. */
+function showInCard({ card, status, points }: Card): void {
+  card.classList.toggle('started', status.startedParts.length > 0);
   for (const { id, state } of status.steps) {
     const link = findLink(card, id);
-    if (!link || state === 'incomplete') continue;
-    // As in the editor, a step stays green until a recheck fails.
-    const { look, words } = STEP_STYLES[state === 'outdated' ? 'complete' : state];
+    if (!link) continue;
+    const { look, words } = EDITOR_STEP_STYLES[state];
     link.className = look;
     link.lastElementChild?.replaceChildren(words);
   }
+  const summary = document.createElement('p');
+  summary.className = 'points';
+  summary.textContent = `Your code in the editor${points && `: ${points}`}`;
+  card.querySelector('.standing')?.replaceChildren(summary);
 }
 
 function invite({ card, status }: Card): void {
@@ -81,13 +97,12 @@ function unfoldDebrief(): void {
 export function showEditorProgress(): void {
   unfoldDebrief();
   const cards = [...document.querySelectorAll<HTMLElement>('.lab:has(a.editor)')].map(readCard);
-  for (const card of cards) markSteps(card);
-  const current = cards.findLast(({ status }) => status.startedParts.length > 0);
-  const open =
-    current &&
-    findUnfinishedLab(
-      cards.filter(({ isTaken }) => isTaken),
-      current,
-    );
+  for (const card of cards) if (card.time > readDiskTime(card.card)) showInCard(card);
+
+  const taken = cards.filter(({ isTaken }) => isTaken);
+  const current = taken.toSorted((a, b) => a.time - b.time).at(-1);
+  const diskTimes = [...document.querySelectorAll<HTMLElement>('.lab')].map(readDiskTime);
+  if (!current || current.time <= Math.max(...diskTimes)) return;
+  const open = findUnfinishedLab(taken, current);
   if (open) invite(open);
 }

@@ -5,6 +5,11 @@ export const STEP_STYLES = {
   complete: { look: 'complete', words: ', complete' },
   outdated: { look: 'complete old', words: ', passed, but not graded since your edit' },
   broken: { look: 'broken', words: ', passed earlier but now fails' },
-  edited: { look: 'open', words: ', not graded since your edit' },
+  edited: { look: 'edited', words: ', not graded since your edit' },
+  failing: { look: 'broken', words: ', failed when it was last graded' },
+  attempted: { look: 'edited', words: ', not graded since your edit' },
   incomplete: { look: 'open', words: '' },
 } as const;
+
+/** In the editor, a pass stays green after an edit, because the next pass has it rechecked. */
+export const EDITOR_STEP_STYLES = { ...STEP_STYLES, outdated: STEP_STYLES.complete } as const;

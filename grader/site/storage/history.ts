@@ -1,9 +1,10 @@
 /** Reads and writes the editor's grading history in browser storage. */
-import type { GradingHistory } from '../../engine/parent/score/lab-status.ts';
 import type { RowState } from '../../engine/parent/score/remaining-rows.ts';
 import type { FaultCount } from '../../engine/run/fault-count.ts';
 import type { MeasuredCost } from '../../kit/costs.ts';
 import type { SafeStorage } from './safe-storage.ts';
+import { countLatestPoints, type LabHistory } from '../../practice/progress/lab-history.ts';
+import type { Lab, Part } from '../../kit/manifest.ts';
 
 /** A scenario's most recent passing result. */
 export type ScenarioPass = FaultCount & {
@@ -40,6 +41,10 @@ export type GradeHistory = {
   readonly starts?: Readonly<Record<string, string>>;
   /** For each step, the hash of the code that last failed it. Added in 1.9.0. */
   readonly failureStamps?: Readonly<Record<string, string>>;
+  /** For each failing step, its rule or verdict. Added in 2.0.0, like `time`. */
+  readonly failing?: Readonly<Record<string, string>>;
+  /** When the lab was last graded or reset, in milliseconds since 1970. */
+  readonly time?: number;
 };
 
 const isRecordOfTexts = (value: unknown): boolean =>
@@ -58,7 +63,9 @@ export function readHistory(
       rows.every((row) => Array.isArray(row.steps));
     if (
       hasLists &&
-      [steps, verdicts, stepStamps, history.failureStamps ?? {}].every(isRecordOfTexts)
+      [steps, verdicts, stepStamps, history.failureStamps ?? {}, history.failing ?? {}].every(
+        isRecordOfTexts,
+      )
     )
       return { ...history, verdicts };
   } catch {
@@ -71,23 +78,62 @@ export const writeHistory = (
   storage: Pick<SafeStorage, 'set'>,
   { id }: { id: string },
   history: GradeHistory,
-): void => storage.set(`history:${id}`, JSON.stringify(history));
+): void => storage.set(`history:${id}`, JSON.stringify({ ...history, time: Date.now() }));
 
-export const toGradingHistory = ({
+const toMap = <T>(record: Readonly<Record<string, T>> = {}): Map<string, T> =>
+  new Map(Object.entries(record));
+
+export function toLabHistory(stored: GradeHistory): LabHistory {
+  const results = Object.entries(stored.verdicts).map(([id, verdict]) => {
+    const points = Number(stored.points?.[id]) || 0;
+    return [id, { id, verdict, points, score: verdict === 'pass' ? points : 0 }] as const;
+  });
+  return {
+    rows: stored.rows ?? [],
+    results: new Map(results),
+    passes: new Map([...toMap(stored.passes)].map(([id, { stamp }]) => [id, stamp])),
+    record: toMap(stored.steps),
+    stepPasses: toMap(stored.stepStamps),
+    stepFailures: toMap(stored.failureStamps),
+    failing: toMap(stored.failing),
+    claims: toMap(stored.claims),
+    starts: toMap(stored.starts),
+  };
+}
+
+/** Keeps only what `computeLabStatus` reads, since a whole row can be huge. */
+const toRowState = ({ steps, verdict, unclaimed, isEdited, failure }: RowState): RowState => ({
   steps,
-  verdicts,
-  claims,
-  rows,
-}: GradeHistory): Omit<GradingHistory, 'lab'> => ({
-  rows,
-  record: new Map(Object.entries(steps)),
-  verdicts: new Map(Object.entries(verdicts)),
-  claims: new Map(Object.entries(claims ?? {})),
+  verdict,
+  ...(unclaimed && { unclaimed }),
+  ...(isEdited !== undefined && { isEdited }),
+  failure: { step: failure?.step },
 });
 
-export const toPassHashes = ({ passes = {} }: GradeHistory): ReadonlyMap<string, string> =>
-  new Map(Object.entries(passes).map(([id, pass]) => [id, pass.stamp]));
+/** The inverse of `toLabHistory`. @param details the fields that have more than the model does */
+export const toStoredHistory = (
+  history: LabHistory,
+  details: Required<Pick<GradeHistory, 'passes' | 'costs' | 'points'>>,
+): GradeHistory => ({
+  ...details,
+  rows: history.rows.map(toRowState),
+  verdicts: Object.fromEntries([...history.results].map(([id, { verdict }]) => [id, verdict])),
+  steps: Object.fromEntries(history.record),
+  stepStamps: Object.fromEntries(history.stepPasses),
+  failureStamps: Object.fromEntries(history.stepFailures),
+  failing: Object.fromEntries(history.failing),
+  claims: Object.fromEntries(history.claims),
+  starts: Object.fromEntries(history.starts),
+});
 
-/** Lists the steps whose latest failure didn't come from the code whose hash is `codeHash`. */
-export const listOldFailures = ({ failureStamps = {} }: GradeHistory, codeHash: string): string[] =>
-  Object.keys(failureStamps).filter((step) => failureStamps[step] !== codeHash);
+/** Summarizes the latest results, for example "32 of 100 points, 5 extra". */
+export function describePoints({ parts }: Pick<Lab, 'parts'>, stored: GradeHistory): string {
+  if (!stored.points) return '';
+  const { results } = toLabHistory(stored);
+  const sum = (isExtra: boolean, count: (part: Part) => number): number =>
+    parts.reduce((all, part) => all + (Boolean(part.challenge) === isExtra ? count(part) : 0), 0);
+  const countWon = (part: Part): number => countLatestPoints(part, results);
+  const extra = sum(true, countWon);
+  const required = `${sum(false, countWon)} of ${sum(false, ({ points }) => points)} points`;
+  return extra > 0 ? `${required}, ${extra} extra` : required;
+}

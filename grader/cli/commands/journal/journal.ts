@@ -1,4 +1,4 @@
-import { readJournal, writeInJournal } from './journal-file.ts';
+import { JOURNAL, readJournal, writeInJournal } from './journal-file.ts';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import type { CommandLine } from '../../declarations/index.ts';
@@ -10,7 +10,7 @@ export function journalCommand({ words }: CommandLine<'journal'>): Promise<numbe
   const isAnswer = /[^\s.…]/.test(sentence);
   if (isAnswer) writeInJournal(sentence);
   const lines = readJournal();
-  if (isAnswer) print('Saved to .grades/journal.md. To read your journal, run: npm run journal');
+  if (isAnswer) print(`Saved to ${JOURNAL}. To read your journal, run: npm run journal`);
   else if (lines.length === 0)
     print('Your journal is empty. To add a note, run: npm run journal "It forgot its vote."');
   else print(...lines);

@@ -4,7 +4,7 @@ import { formatLabNames } from '../../../engine/parent/submission/base-names.ts'
 import { LABS, type Lab } from '../../../labs/index.ts';
 import { nameByHandPage, serveByHand } from '../../../site/editor/build/by-hand-site.ts';
 import { installEditorPackages } from '../../../site/editor/build/editor-files.ts';
-import { BOARD_LABS } from '../../../site/game/own/guess-written-step.ts';
+import { BOARD_LABS } from '../../../site/game/own/find-written-step.ts';
 import { choosePort } from '../../../site/serve-site.ts';
 import { openInBrowser } from '../../terminal/open-in-browser.ts';
 

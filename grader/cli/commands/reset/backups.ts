@@ -8,7 +8,7 @@ import { toPosixPath } from '../../../util/to-posix-path.ts';
 import { readPlainFile } from '../../../util/plain-file.ts';
 import { displayPath } from '../../../course/paths.ts';
 import { listLabFiles } from '../../../engine/parent/submission/dependency-labs.ts';
-import { listProgramFiles } from '../../../practice/saved/pass-record.ts';
+import { listProgramFiles } from '../../../practice/saved/program-files.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { joinNames } from '../../../kit/values.ts';
 import type { CourseTexts } from './course-texts.ts';

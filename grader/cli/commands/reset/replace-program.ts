@@ -16,7 +16,7 @@ import { readProgramBytes, savePassingVersion } from './passing-versions.ts';
 import type { FilePlan } from '../../../programs/answers/plan-files.ts';
 import { BACKUPS_FOLDER, backUpFiles, replaceFiles } from './replace-files.ts';
 import { listStepsIn, recordProgress, saveProgress, type NewProgress } from './reset-progress.ts';
-import { hashLabCode } from '../../../practice/saved/pass-record.ts';
+import { hashLabCode } from '../../../practice/saved/program-files.ts';
 
 export type Replacement = {
   readonly course: CourseTexts;

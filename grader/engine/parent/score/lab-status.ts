@@ -20,9 +20,17 @@ export type StepStatus = Step & {
   /**
    * The step's state across all grading runs. It's `outdated` if it passed only with older code,
    * and `broken` if it once passed but has failed since. A broken step becomes `edited` when the
-   * code changes, since the edit may have fixed it.
+   * code changes, since the edit may have fixed it. A step that has failed and never passed is
+   * `failing`, and likewise becomes `attempted`.
    */
-  readonly state: 'complete' | 'outdated' | 'broken' | 'edited' | 'incomplete';
+  readonly state:
+    | 'complete'
+    | 'outdated'
+    | 'broken'
+    | 'edited'
+    | 'failing'
+    | 'attempted'
+    | 'incomplete';
   /** The step's result in the last grading run, or undefined if that run skipped the step. */
   readonly lastResult: 'pass' | 'failure' | 'todo' | 'unclaimed' | undefined;
   /** Faults that this step tests but that are missing from the program's `survives` list. */
@@ -97,7 +105,7 @@ function findLastResult(
 
 /** Combines a step's result in the last grading run with its history. */
 function findStepState(
-  { record, outdatedSteps, outdatedFailures }: GradingHistory,
+  { record, outdatedSteps, outdatedFailures, failing }: GradingHistory,
   { id }: Step,
   lastResult: StepStatus['lastResult'],
 ): StepStatus['state'] {
@@ -106,7 +114,8 @@ function findStepState(
   // The last run may have covered only part of the step, so prefer the saved state.
   const lastState = lastResult === 'pass' ? 'complete' : undefined;
   const recorded = record ? record.get(id) : lastState;
-  if (recorded === undefined) return 'incomplete';
+  if (recorded === undefined && !failing?.has(id)) return 'incomplete';
+  if (recorded === undefined) return outdatedFailures?.includes(id) ? 'attempted' : 'failing';
 
   if (recorded === 'complete' && lastResult !== 'failure')
     return outdatedSteps?.includes(id) ? 'outdated' : 'complete';
@@ -230,9 +239,10 @@ export function computeLabStatus(history: GradingHistory): LabStatus {
   const startedParts = listStartedParts(history);
   const graded = lab.parts.filter(({ id }) => rows.some((row) => findPartId(row) === id));
   const requiredParts = listRequiredParts(history, startedParts, graded);
-  const isComplete = steps.every(
-    ({ part, state }) => !requiredParts.includes(part) || state === 'complete',
-  );
+  const uncheckedParts = listUncheckedParts(history, steps);
+  const isComplete = steps
+    .filter(({ part }) => requiredParts.includes(part))
+    .every(({ part, state }) => state === 'complete' && !uncheckedParts.includes(part));
 
   // If the student graded only a challenge, show their progress in that challenge.
   const isInChallenge =
@@ -240,7 +250,6 @@ export function computeLabStatus(history: GradingHistory): LabStatus {
     steps.some((step) => graded.includes(step.part) && !hasPassed(step));
   const next = chooseNext(history, steps, isInChallenge ? graded : requiredParts);
 
-  const uncheckedParts = listUncheckedParts(history, steps);
   const partToCheck = next?.lastResult
     ? undefined
     : findPartToCheck(history, steps, graded, uncheckedParts);
@@ -260,14 +269,17 @@ export function mayOnlyNeedRegrading({ next, steps, startedParts }: LabStatus): 
   );
 }
 
-/** Returns the first lab that has work left: from `current` on, or else started, or else any. */
+/**
+ * Chooses the lab to work on, for every command and page. It's the first that has work left: from
+ * `current` on, or else started, or else any.
+ */
 export function findUnfinishedLab<T extends { readonly status: LabStatus }>(
   labs: readonly T[],
   current: T | undefined,
 ): T | undefined {
-  const start = current ? Math.max(0, labs.indexOf(current)) : 0;
+  const ahead = current ? labs.slice(Math.max(0, labs.indexOf(current))) : [];
   const started = labs.filter(({ status }) => status.startedParts.length > 0);
-  return [...labs.slice(start), ...started, ...labs].find(
+  return [...ahead, ...started, ...labs].find(
     ({ status }) => status.next || status.partToCheck || !status.isComplete,
   );
 }

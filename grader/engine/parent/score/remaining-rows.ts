@@ -21,6 +21,8 @@ export type GradingHistory = {
   readonly outdatedSteps?: readonly string[] | undefined;
   /** The steps whose latest failure came from code that has changed since. */
   readonly outdatedFailures?: readonly string[] | undefined;
+  /** The steps with a reported failure that still stands, each with its rule or verdict. */
+  readonly failing?: ReadonlyMap<string, string> | undefined;
   /** The IDs of the parts that have passes, but that no single version of the code has passed. */
   readonly unprovenParts?: readonly string[] | undefined;
   /** Each scenario's latest verdict from any grading run, by scenario ID. */

@@ -4,7 +4,6 @@ import type { Files } from '../editor-data.ts';
 /** What the board needs to know about the student's work. */
 export type BoardWork = {
   readonly files: Files;
-  readonly skeletons: Files;
   /** The steps that have passed at some time. */
   readonly passed: readonly string[];
 };

@@ -41,7 +41,6 @@ function writeWorkScript(lab: Lab): string {
   const work: DiskWork = {
     steps: lab.parts.flatMap(({ steps }) => steps.map(({ id, title }) => ({ id, title }))),
     files: { ...skeletons, ...Object.fromEntries([lab, ...lab.lower].flatMap(readOwnFiles)) },
-    skeletons,
     passed: [...readStepRecord(lab.id).keys()],
   };
   return `document.currentScript.exported = ${JSON.stringify(work)};`;

@@ -4,7 +4,7 @@ import type { Lab, Step } from '../../../kit/manifest.ts';
 import { renderAnswerOffer } from '../../answers/answer-offer.ts';
 import type { SitePage } from '../../course.ts';
 import { FIRST_MINUTES } from '../../first-minutes.ts';
-import { BOARD_LABS } from '../../game/own/guess-written-step.ts';
+import { BOARD_LABS } from '../../game/own/find-written-step.ts';
 import { linkGlossary } from '../../glossary-links.ts';
 import { html, Html } from '../../html.ts';
 import type { SiteLinks } from '../../links.ts';

@@ -35,7 +35,7 @@ export class BoardPane {
     this.#host = {
       lab: lab.id,
       steps: lab.parts.flatMap(({ steps }) => steps),
-      read: () => ({ files: readFiles(), skeletons: lab.skeletons, passed: listPassed() }),
+      read: () => ({ files: readFiles(), passed: listPassed() }),
       recall: () => settings.recall('board'),
       remember: (text) => settings.remember('board', text),
       editor: {

@@ -1,6 +1,12 @@
 import { isolateHistory } from '@codemirror/commands';
 import { foldedRanges, unfoldEffect } from '@codemirror/language';
-import { EditorState, type ChangeSpec, type Extension, type StateEffect } from '@codemirror/state';
+import {
+  EditorState,
+  Transaction,
+  type ChangeSpec,
+  type Extension,
+  type StateEffect,
+} from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { LineMark } from '../../../viewer/run/line-marks.ts';
 import type { Files } from '../editor-data.ts';
@@ -125,7 +131,10 @@ export class CodePane {
     const [was, is] = [this.view.state.doc.toString(), this.#work.read(this.path)];
     if (is === undefined || was === is) return;
     this.#isFollowing = true;
-    this.view.dispatch({ changes: findChange(was, is), annotations: isolateHistory.of('full') });
+    // Undo must leave another tab's typing alone.
+    const isUndoable = Transaction.addToHistory.of(this.#work.isChangedHere(this.path));
+    const annotations = [isolateHistory.of('full'), isUndoable];
+    this.view.dispatch({ changes: findChange(was, is), annotations });
     this.#isFollowing = false;
   }
 

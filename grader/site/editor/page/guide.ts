@@ -6,14 +6,13 @@ import {
   parseCommand,
   type EditorContext,
 } from '../text/commands.ts';
-import { STEP_STYLES } from '../../page/step-styles.ts';
-import { listEditedSteps } from '../work/passes.ts';
+import { EDITOR_STEP_STYLES } from '../../page/step-styles.ts';
 import { button, createPiece, find, html, type Act } from './elements.ts';
 import { guardButton } from './guard-button.ts';
 import { StepBar } from './step-bar.ts';
 import { takeStepSections } from './step-sections.ts';
 import { setStepUrl } from './step-url.ts';
-import { listOldFailures, type GradeHistory } from '../../storage/history.ts';
+import { computeLabStatus, type GradingHistory } from '../../../engine/parent/score/lab-status.ts';
 
 type Tab = 'step' | 'lab' | 'rules' | 'run' | 'board';
 /** Only some labs have a board. */
@@ -207,23 +206,19 @@ export class Guide {
     section?.scrollIntoView({ block: 'center' });
   }
 
-  /**
-   * Updates each step's and scenario's status indicator from the grading history. A pass stays
-   * green after an edit, because the next step that passes has it rechecked.
-   */
-  showHistory(history: GradeHistory, codeHash: string): void {
-    const { steps, verdicts } = history;
-    const edited = listEditedSteps(history, codeHash);
-    const isFailureOld = listOldFailures(history, codeHash).includes(this.step);
+  /** Updates each step's and scenario's status indicator from the grading history. */
+  showHistory(history: GradingHistory): void {
+    const { steps } = computeLabStatus(history);
+    const isFailureOld = history.outdatedFailures?.includes(this.step);
     for (const input of find('steps').querySelectorAll('input')) {
-      const state = edited.includes(input.value) ? 'edited' : (steps[input.value] ?? 'incomplete');
-      const { look, words } = STEP_STYLES[state] ?? STEP_STYLES.incomplete;
+      const { state = 'incomplete' } = steps.find(({ id }) => id === input.value) ?? {};
+      const { look, words } = EDITOR_STEP_STYLES[state];
       input.className = look;
       input.ariaLabel = `Step ${input.value}${words}`;
     }
     for (const code of find('step').querySelectorAll('code')) {
       if (!hasScenario(this.#place.lab, code.textContent)) continue;
-      const verdict = verdicts[code.textContent] ?? 'not-started';
+      const verdict = history.verdicts?.get(code.textContent) ?? 'not-started';
       const isUnknown = verdict === 'not-started' || isFailureOld;
       code.className = verdict === 'pass' ? 'passed' : isUnknown ? '' : 'failed';
     }

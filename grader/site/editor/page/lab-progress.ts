@@ -1,10 +1,14 @@
-import { readHistory } from '../../storage/history.ts';
-import { describePoints, listEditedSteps, listOldSteps } from '../work/passes.ts';
+import { describePoints, readHistory, toLabHistory } from '../../storage/history.ts';
 import { folderOf } from '../work/work.ts';
 import { find } from './elements.ts';
 import { FinishCard } from './finish.ts';
 import type { ResultsContext } from './results-context.ts';
 import type { Graded } from './results-state.ts';
+import {
+  applyToCode,
+  listOutdatedFailures,
+  listOutdatedSteps,
+} from '../../../practice/progress/lab-history.ts';
 
 /** Shows and saves what the student has passed: the steps, the points and the passing code. */
 export class LabProgress {
@@ -20,7 +24,7 @@ export class LabProgress {
     const { place, storage, guide, program } = this.#context;
     const history = readHistory(storage, place.lab);
     const codeHash = program.hash(program.read());
-    guide.showHistory(history, codeHash);
+    guide.showHistory(applyToCode(place.lab, toLabHistory(history), codeHash));
     find('points').textContent = describePoints(place.lab, history);
     this.card.update(history, codeHash);
   }
@@ -48,11 +52,15 @@ export class LabProgress {
     for (const lab of place.labs) {
       const history = readHistory(storage, lab);
       // This page can compute code hashes only for the open lab and its dependencies.
-      if (Object.keys(history.steps).length === 0 || !lab.stableSkeletons) continue;
+      const steps = Object.keys({ ...history.steps, ...history.failing });
+      if (steps.length === 0 || !lab.stableSkeletons) continue;
       const codeHash = program.hash(program.read(lab));
-      const old = [...listOldSteps(history, codeHash), ...listEditedSteps(history, codeHash)].join(
-        ' ',
-      );
+      const known = toLabHistory(history);
+      const passes = listOutdatedSteps(known, codeHash);
+      const failures = listOutdatedFailures(known, codeHash);
+      const old = steps
+        .filter((step) => (history.steps[step] === 'complete' ? passes : failures).includes(step))
+        .join(' ');
       if (storage.get(`old:${lab.id}`) !== old) storage.set(`old:${lab.id}`, old);
     }
   }

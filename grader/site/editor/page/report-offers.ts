@@ -31,8 +31,12 @@ export function createFailureButtons(result: PageResult, guide: Guide, act: Act)
 }
 
 /** Returns the step to continue to, if the current step is complete and nothing failed. */
-function findNextStep({ steps, next, failed }: PageResult, guide: Guide): PageResult['next'] {
-  const isDone = steps.some(({ step, done }) => step === guide.step && done);
+function findNextStep(
+  { grade, history, next, failed }: PageResult,
+  guide: Guide,
+): PageResult['next'] {
+  const rows = grade.stopped ? [] : grade.rows.filter(({ steps }) => steps.includes(guide.step));
+  const isDone = rows.length > 0 && history.steps[guide.step] === 'complete';
   return isDone && failed.length === 0 ? next : undefined;
 }
 

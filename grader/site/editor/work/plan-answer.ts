@@ -65,6 +65,7 @@ export function planAnswerHistory(
     passes: keepKeys(history.passes, isKept),
     stepStamps: keepKeys(history.stepStamps, isOfOtherPart),
     failureStamps: keepKeys(history.failureStamps, isOfOtherPart),
+    failing: keepKeys(history.failing, isOfOtherPart),
     starts: keepKeys(history.starts, isOfOtherPart),
     claims: keepKeys(history.claims, isOfOtherPart),
     rows: [],

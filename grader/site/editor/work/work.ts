@@ -74,6 +74,11 @@ export class Work {
     return text !== this.#storage.get(SKELETON + path);
   }
 
+  /** Whether a file's last change was made in this tab. */
+  isChangedHere(path: string): boolean {
+    return this.#own.has(path);
+  }
+
   read(path: string): string | undefined {
     if (this.isEdited(path)) return this.#texts.get(path);
     return this.#given[path] ?? this.#skeletons[path];

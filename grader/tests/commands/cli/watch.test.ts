@@ -61,10 +61,10 @@ test.skipIf(isWindows)(
     await again;
 
     // Keyboard shortcuts are disabled while a journal entry is being typed.
-    const written = waitFor(watching, 'Saved to .grades/journal.md.');
+    const written = waitFor(watching, 'Saved to labs/journal.md.');
     watching.stdin?.write('wquite forgot\u001B[D a copp\by\n');
     await written;
-    expect(course.read('.grades/journal.md')).toMatch(/^[\d-]+: quite forgot a copy$/m);
+    expect(course.read('labs/journal.md')).toMatch(/^[\d-]+: quite forgot a copy$/m);
 
     watching.stdin?.write('q');
     const [code] = (await once(watching, 'close')) as [number];

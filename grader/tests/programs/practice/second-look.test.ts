@@ -192,7 +192,7 @@ test('a passing part gets only one second look while another is unfinished', () 
 
 test('a recheck includes an earlier step that failed last time', () => {
   const hashes = new Map(suite.map(({ id }) => [id, id === '1a-no-reply' ? NO_PASS : 'new']));
-  const passes = { suite, stepRecord: new Map([['A1', 'complete']]), hashes, codeHash: 'new' };
+  const passes = { suite, outdatedSteps: [], hashes, codeHash: 'new' };
   for (const target of [
     { lab, step: 'A3' },
     { lab, pieces: ['A3', 'B1'] },

@@ -9,7 +9,7 @@ import {
   type Verdict,
 } from '../../../engine/parent/score/score.ts';
 import { computeLabStatus } from '../../../engine/parent/score/lab-status.ts';
-import { listClaims } from '../../../practice/progress/history-updates.ts';
+import { listClaims } from '../../../practice/progress/record-grade.ts';
 import { createReport } from '../../../practice/saved/grade-reports.ts';
 import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { listTests } from '../../../formats/results.ts';

@@ -206,7 +206,8 @@ test("a failing challenge doesn't hide the next required step", () => {
 });
 
 test('a lab that is complete says what comes next', () => {
-  expect(nextStepLines(gradeWith(['pass', 'pass', 'pass', 'pass']), style)).toEqual([
+  const grade = { ...gradeWith(['pass', 'pass', 'pass', 'pass']), nextLab: findLab('lab2') };
+  expect(nextStepLines(grade, style)).toEqual([
     'Lab 1 is complete. Read "When you are done" in labs/lab1-rpc/README.md.',
     'There is a challenge left, part E: a network attacker.',
     'Grade it alone: npm run grade lab1e',

@@ -71,7 +71,8 @@ test('after a complete lab, the next one follows, even if an earlier one is open
   };
   expect(findAfter(lab2, lab2)).toBe(lab3);
   expect(findAfter(LABS[4], LABS[4]), 'a started lab comes before a skipped one').toBe(lab4);
-  expect(findAfter(lab1, undefined)).toBe(lab2);
+  expect(findAfter(lab1, lab1)).toBe(lab2);
+  expect(findAfter(lab1, undefined), 'without a current lab, a started one is next').toBe(lab4);
 });
 
 describe('a student who skips Lab 1', () => {

@@ -1,6 +1,6 @@
 /** Checks that the five places that suggest a next step agree, for a table of student states. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { trySavingReport } from '../../../cli/commands/grade/save-grade.ts';
+import { trySavingGrade } from '../../../cli/commands/grade/save-grade.ts';
 import { readGradeRequest } from '../../../cli/commands/grade/grade-request.ts';
 import { findTopic } from '../../../cli/commands/hint/hint.ts';
 import { parseTarget } from '../../../cli/args/targets.ts';
@@ -10,11 +10,9 @@ import {
   type GradedScenario,
   type Verdict,
 } from '../../../engine/parent/score/score.ts';
-import { computeLabStatus } from '../../../engine/parent/score/lab-status.ts';
 import * as reports from '../../../practice/saved/grade-reports.ts';
 import * as records from '../../../practice/saved/record-file.ts';
-import { hashLabCode } from '../../../practice/saved/pass-record.ts';
-import { recordSteps } from '../../../practice/saved/step-record.ts';
+import { hashLabCode } from '../../../practice/saved/program-files.ts';
 import {
   chooseScenarios,
   type SuiteEntry,
@@ -29,9 +27,13 @@ import { loadKit } from '../../../labs/run-scenario.ts';
 import type { PageResult } from '../../../site/editor/grading/page-grade.ts';
 import { toFaultKey } from '../../../site/editor/grading/worker/counting-runner.ts';
 import { createPageResult } from '../../../site/editor/grading/worker/page-result.ts';
-import { readHistory, toGradingHistory } from '../../../site/storage/history.ts';
+import { readHistory, toLabHistory } from '../../../site/storage/history.ts';
 import { renderFrontPage } from '../../../site/front-page.ts';
 import { readProgress } from '../../../site/progress.ts';
+import { computeHistoryStatus } from '../../../practice/progress/lab-history.ts';
+import * as versions from '../../../cli/commands/grade/save-version.ts';
+import { listFailures } from '../../../engine/parent/explain/order-failures.ts';
+import { renderFailureFolds } from '../../../site/failure-folds.ts';
 
 const style = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
 afterEach(() => vi.restoreAllMocks());
@@ -71,10 +73,8 @@ function keepInMemory(): void {
   vi.spyOn(records, 'addToRecord').mockImplementation((name, lines) => {
     (files[name] ??= []).push(...lines);
   });
-  vi.spyOn(reports, 'saveReport').mockImplementation((report, _, steps) => {
-    recordSteps((last = report).lab, steps);
-    return undefined;
-  });
+  vi.spyOn(reports, 'saveReport').mockImplementation((report) => void (last = report));
+  vi.spyOn(versions, 'trySavingVersion').mockReturnValue([]);
   vi.spyOn(reports, 'readLastReport').mockImplementation(({ id }) =>
     id === last?.lab ? last : undefined,
   );
@@ -107,7 +107,9 @@ async function gradeInOrder(grades: readonly Graded[]) {
       {},
       { entry: undefined, remarks: [] },
     );
-    const kept = await trySavingReport(report, result, request, stamp);
+    const failures = listFailures(result, kit).map(({ row }) => row);
+    const facts = { suite, codeHash: stamp, hasDefaultSeeds: true, failures };
+    const kept = trySavingGrade(report, result, request, facts, undefined);
     said = nextStepLines(
       { result, isOwnCode: true, asked: 0, typeErrors: [], fixed: [], ...kept },
       style,
@@ -141,7 +143,9 @@ async function askAllPlaces(grades: readonly Graded[]): Promise<Record<string, u
     site: /Continue with Lab \d, step (\w\d)/.exec(text)?.[1],
     editor: page?.next?.id,
     siteAfterEditor:
-      page && computeLabStatus({ lab: page.grade.lab, ...toGradingHistory(stored) }).next?.id,
+      page &&
+      computeHistoryStatus(page.grade.lab, toLabHistory(stored), hashLabCode(page.grade.lab)).next
+        ?.id,
   };
 }
 
@@ -281,4 +285,43 @@ test('grading an untouched elective makes it current, unless another lab is star
   const tryLab6: Graded = ['lab6a1', { A: 'skeleton' }];
   expect((await gradeInOrder([tryLab6])).summary).toContain('npm run grade lab6a1');
   expect((await gradeInOrder([['lab3a1'], tryLab6])).summary).not.toContain('Lab 6');
+});
+
+test.each<[state: string, expected: Record<string, string>, ...grades: Graded[]]>([
+  ['has failed', { A2: 'failing', A3: 'incomplete' }, ['lab1a2', { A2: 'fail' }]],
+  ['failed before another grade', { A2: 'failing' }, ['lab1a2', { A2: 'fail' }], ['lab1a1']],
+  ['failed before an edit', { A2: 'attempted' }, FAILED_A2],
+  ['has been fixed', { A2: 'complete' }, ['lab1a2', { A2: 'fail' }], ['lab1a2']],
+  [
+    'has a todo again',
+    { A2: 'incomplete' },
+    ['lab1a2', { A2: 'fail' }],
+    ['lab1a2', { A2: 'not-started' }],
+  ],
+  ['has regressed', { A2: 'broken' }, ['lab1a'], ['lab1a2', { A2: 'fail' }]],
+  [
+    'passed with older code',
+    { A1: 'outdated', A2: 'complete' },
+    ['lab1a1', {}, 'earlier code'],
+    ['lab1a2'],
+  ],
+])(
+  'if a step %s, the terminal and the editor give it the same state',
+  async (_, expected, ...grades) => {
+    const { page, progress } = await gradeInOrder(grades);
+    const { lab } = page.grade;
+    const inEditor = computeHistoryStatus(lab, toLabHistory(page.history), hashLabCode(lab));
+    const [terminal, editor] = [progress.labs[0].status, inEditor].map(({ steps }) =>
+      Object.fromEntries(steps.map(({ id, state }) => [id, state])),
+    );
+    expect(terminal).toMatchObject(expected);
+    expect(editor).toEqual(terminal);
+  },
+);
+
+test("the front page has a failing step's report, and its command", async () => {
+  const { progress } = await gradeInOrder([['lab1a2', { A2: 'fail' }]]);
+  const [fold, ...others] = await renderFailureFolds(progress.labs[0]);
+  expect(fold.text).toMatch(/Step A2 failed[^]*What happened\.[^]*npm run grade lab1a2/);
+  expect(others).toEqual([]);
 });

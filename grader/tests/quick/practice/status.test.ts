@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { parseTimes } from '../../../tools/bench/grades/course-copy.ts';
 import { readArgs } from '../../../cli/args/args.ts';
 import { findReportTopic } from '../../../cli/commands/hint/hint-topic.ts';
-import { listStepsToRecord } from '../../../practice/progress/history-updates.ts';
+import { listStepsToRecord } from '../../../practice/progress/record-grade.ts';
 import { quoteDashes } from '../../../formats/text/terminal-style.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import type { GradeReport } from '../../../practice/saved/grade-reports.ts';
-import { countLatestPoints, type LatestResult } from '../../../practice/saved/scenario-record.ts';
+import { countLatestPoints, type LatestResult } from '../../../practice/progress/lab-history.ts';
 import type { GradedScenario } from '../../../engine/parent/score/score.ts';
 import type { SuiteEntry } from '../../../engine/parent/scenarios/suite.ts';
 import type { Part } from '../../../labs/index.ts';
@@ -27,6 +27,7 @@ test.each([
   [{ x: 'pass' }, 0, 5],
   [{ x: 'pass' }, 10, 10],
   [{ x: 'fail' }, 10, 5],
+  [{ x: 'fail' }, 5, 0],
   [{}, 7, 7],
 ])('after %j and a best score of %i, a part has %i points', (verdicts, best, points) => {
   expect(countLatestPoints(part, toRecord(verdicts), best)).toBe(points);

@@ -123,7 +123,7 @@ test("part scores are saved, and the journal has only the student's entries", as
   const { out } = await course.run(['grade', '1a-reused-arguments']);
   expect(out).toContain('Fixed since the last grade: 1a-reused-arguments');
   expect(out.trimEnd().split('\n').at(-1)).toMatch(/^RPC: /);
-  expect(fs.existsSync(course.path('.grades/journal.md'))).toBe(false);
+  expect(fs.existsSync(course.path('labs/journal.md'))).toBe(false);
   await course.run(['journal', 'It', 'kept the caller’s object.']);
   await course.run(['journal', 'Copy what you keep.']);
   const day = /\d{4}-\d\d-\d\d/g;

@@ -12,7 +12,6 @@ import { ProcessPool } from '../../../../engine/parent/pool/process-pool.ts';
 import { OverloadBundleError } from '../../../../engine/parent/bundle/bundle-submission.ts';
 import { ROOT } from '../../../../course/paths.ts';
 import * as submission from '../../../../engine/parent/submission/submission.ts';
-import { hashLabCode, trackCodeHash } from '../../../../practice/saved/pass-record.ts';
 import { loadSuite } from '../../../../suites/load-suite.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
@@ -159,13 +158,4 @@ test('a pool repairs its program, but never switches to another', async ({ onTes
   expect(await run()).toMatchObject({ error: expect.stringContaining('changed during grading') });
   fs.writeFileSync(file, 'export default 1;');
   expect(await run()).toMatchObject({ kind: 'refused' });
-});
-
-test('a pass counts for neither version of code that was edited just before bundling', () => {
-  const [editedAfter, editedBefore] = [trackCodeHash(lab), trackCodeHash(lab)];
-  const original = hashLabCode(lab);
-  editedAfter();
-  vi.spyOn(fs, 'readdirSync').mockReturnValue([]);
-  expect(editedAfter()).toBe(original);
-  expect([original, hashLabCode(lab)]).not.toContain(editedBefore());
 });
