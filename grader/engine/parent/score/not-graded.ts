@@ -25,13 +25,19 @@ function describeHang(rows: readonly GradedScenario[]): string {
   return `The program hangs or runs out of memory${where}. That uses up time, so fix it first.`;
 }
 
+/** A challenge adds nothing to the total, unless only challenges are graded. */
+function isUnfinishedChallenge({ part, failure }: GradedScenario, parts: Grade['parts']): boolean {
+  const counted = parts.filter((one) => !one.part.challenge).map((one) => one.part.id);
+  return failure?.interruptedBy !== undefined && counted.length > 0 && !counted.includes(part);
+}
+
 /**
  * Returns the reason why a score isn't a valid grade, or undefined if it is valid. One reason is a
  * scenario that couldn't be run (`broken`). The exit code and all report formats rely on this.
  * @param shownRows the rows whose details the reader may see
  */
 export function explainNotGraded(
-  { rows, stopped, notGraded }: Grade,
+  { rows, parts, stopped, notGraded }: Grade,
   shownRows: readonly GradedScenario[] = rows,
 ): string | undefined {
   if (notGraded !== undefined) return notGraded;
@@ -39,7 +45,7 @@ export function explainNotGraded(
     return `Not graded: ${describeHang(shownRows)} Grading ${STOPPED}`;
   if (stopped) return `Not graded: grading ${STOPPED}`;
   const causes = rows
-    .filter(({ verdict }) => verdict === 'broken')
+    .filter((row) => row.verdict === 'broken' && !isUnfinishedChallenge(row, parts))
     .map(
       ({ failure }): Cause =>
         failure?.interruptedBy ?? (failure?.isSuiteError ? 'suite' : 'scenario'),
