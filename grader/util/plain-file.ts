@@ -18,7 +18,10 @@ export function findFileProblem(stats: fs.Stats | undefined): string | undefined
   return undefined;
 }
 
-/** Decodes UTF-8, or UTF-16 with a byte order mark, which some Windows programs write. */
+/**
+ * Decodes source code in UTF-8, or in UTF-16 with a byte order mark. Unlike `decodeText`, it
+ * accepts invalid bytes, as Node does, so that an accent in a comment never costs points.
+ */
 export function decodeSource(bytes: Buffer): string {
   const bom = bytes.toString('hex', 0, 2);
   if (bytes.length % 2 === 1 || (bom !== 'fffe' && bom !== 'feff')) return bytes.toString('utf8');

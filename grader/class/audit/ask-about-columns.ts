@@ -35,13 +35,10 @@ function askAboutDroppedSuite({ session, hasDefaultTests }: ColumnInputs): strin
  * Asks about a column whose scores have all turned up in a new column. Without IDs, that's the only
  * sign that the column was renamed and a different one took its title.
  */
-function askAboutTakenTitle({ session }: ColumnInputs, { keys, cells }: AuditedTable): string[] {
+function askAboutTakenTitle({ session }: ColumnInputs, { cells }: AuditedTable): string[] {
   const known = new Set(session.pairs.values());
-  const newKeys = keys.filter(
-    (key) =>
-      !known.has(key) &&
-      session.layout.roster.includes(key) &&
-      !session.before.columnKeys.includes(key),
+  const newKeys = session.layout.roster.filter(
+    (key) => !known.has(key) && !session.before.columnKeys.includes(key),
   );
   const filled = new Set([...session.columns, ...session.otherColumns].map(({ key }) => key));
   return [...filled].flatMap((key) => {

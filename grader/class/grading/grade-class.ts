@@ -105,12 +105,16 @@ export async function gradeClass(plan: ClassPlan): Promise<ClassOutcome> {
     findJob: (student, column) => keys.get(name(student, column)),
     findError: (student, column) => errors.get(name(student, column)),
   };
+  const salted = (plan.settings.salt ?? plan.settings.seedKey) ? { isSalted: true as const } : {};
   let done = 0;
   const table = new ThrottledWriter(() => writeTable(known, done >= tasks.length));
   await table.flush();
   await runTasks(tasks, ({ student, column, key }, result) => {
     if (result instanceof Error) errors.set(name(student, column), result.message);
-    else explainFailedWrite('The .jsonl', () => journal.add({ student, column, key, result }));
+    else
+      explainFailedWrite('The .jsonl', () =>
+        journal.add({ student, column, key, result, ...salted }),
+      );
     done++;
     table.update();
     onProgress?.(done, tasks.length, student);

@@ -5,6 +5,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
+import { choosePrivateMode } from '../../util/private-files.ts';
 import { UsageError } from '../../util/usage-error.ts';
 import { isSuspectZero, JobResult } from '../job/grade-job.ts';
 
@@ -15,6 +16,8 @@ const JournalLine = z.strictObject({
   /** The job's key: a hash of the code, the settings and the course version. */
   key: z.string(),
   result: JobResult,
+  /** Whether the seeds came from a salt. Added in 2.0.0. */
+  isSalted: z.literal(true).exactOptional(),
 });
 export type JournalLine = z.infer<typeof JournalLine>;
 
@@ -66,7 +69,9 @@ export class Journal {
   prepare(): void {
     fs.mkdirSync(path.dirname(this.#file), { recursive: true });
     // End any partial line left by a killed process, so that it doesn't corrupt the next line.
-    fs.appendFileSync(this.#file, this.#isTorn ? '\n' : '');
+    fs.appendFileSync(this.#file, this.#isTorn ? '\n' : '', {
+      mode: choosePrivateMode(this.#file),
+    });
   }
 
   #keep(line: JournalLine): void {

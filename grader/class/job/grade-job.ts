@@ -16,10 +16,10 @@ import { summarizeSubstitutions } from '../../engine/parent/score/describe-subst
 import { displayPath } from '../../course/paths.ts';
 import { describeModifiedHarnessFiles } from '../../engine/parent/submission/provided-files.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
-import { sumScores, type GradedScenario } from '../../engine/parent/score/score.ts';
+import type { GradedScenario, PartScore } from '../../engine/parent/score/score.ts';
 import { ASSERTION } from '../../engine/run/verdict.ts';
 import { openSuitePool, type CustomSuite } from '../../suites/load-suite.ts';
-import type { GradeTarget } from '../../kit/manifest.ts';
+import type { GradeTarget, Part } from '../../kit/manifest.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { FilesByLab } from '../submission/choose-files.ts';
 import { packReport } from './student-report.ts';
@@ -123,16 +123,23 @@ function explainZero(rows: readonly GradedScenario[]): string {
   );
 }
 
+/** A challenge part counts only if it was requested explicitly or is the only part graded. */
+export const listCountedParts = (graded: readonly Part[], pieces: GradeJob['pieces']): Part[] =>
+  graded.filter(({ challenge }) => !challenge || pieces !== undefined || graded.length === 1);
+
+function listCountedScores({ parts }: Grade, { pieces }: GradeJob): PartScore[] {
+  const counted = listCountedParts(
+    parts.map(({ part }) => part),
+    pieces,
+  );
+  return parts.filter(({ part }) => counted.includes(part));
+}
+
 function summarizeGrade(whole: Grade, job: GradeJob): JobResult {
-  const { parts, rows, buildErrors = [], remarks = [] } = whole;
-  // A challenge part counts only if it was requested explicitly or is the only part graded.
-  const isAskedFor = job.pieces !== undefined || parts.length === 1;
-  const { score, of } = isAskedFor
-    ? parts.reduce((sum, part) => ({ score: sum.score + part.score, of: sum.of + part.of }), {
-        score: 0,
-        of: 0,
-      })
-    : sumScores(parts);
+  const { rows, buildErrors = [], remarks = [] } = whole;
+  const counted = listCountedScores(whole, job);
+  const score = counted.reduce((sum, part) => sum + part.score, 0);
+  const of = counted.reduce((sum, part) => sum + part.of, 0);
   const scenarios = rows.map(({ id, score: points, verdict, failure }) => ({
     id,
     score: points,
@@ -206,9 +213,13 @@ async function createResult(
   return { ...summary, remarks, ...(substitutions.length > 0 && { substitutions }), report };
 }
 
-/** @throws if the grader failed to run a scenario */
-function assertNothingBroken({ rows }: Grade): void {
-  const broken = rows.find(({ verdict }) => verdict === 'broken');
+/** @throws if the grader failed to run a scenario, unless it was interrupted and doesn't count */
+function assertNothingBroken(whole: Grade, job: GradeJob): void {
+  const counted = listCountedScores(whole, job).flatMap(({ rows }) => rows.map(({ id }) => id));
+  const broken = whole.rows.find(
+    ({ id, verdict, failure }) =>
+      verdict === 'broken' && (counted.includes(id) || !failure?.interruptedBy),
+  );
   if (broken) throw new Error(`${broken.id}: ${broken.failure?.text ?? 'it could not be run'}`);
 }
 
@@ -229,7 +240,7 @@ async function gradeUnpacked(
     const shrinking = job.shrinks && { shrinkWith: kit, shrinksFirstOnly: true, hiddenBy: suite };
     const options: OfficialOptions = { target, entry, ...job.settings, ...shrinking };
     const whole = await finishGrade(grade(options, pool));
-    assertNothingBroken(whole);
+    assertNothingBroken(whole, job);
     return await createResult(whole, job, top, kit, suite);
   } finally {
     pool.workers.end();

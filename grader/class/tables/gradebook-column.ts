@@ -114,10 +114,14 @@ export function findColumnMaximum({ header, rows, columns }: Roster, column: num
   return parsePoints(brightspace ?? blackboard ?? canvas ?? (hasNext ? rows[0]?.[column + 1] : ''));
 }
 
-/** Applies `changes` to the roster and escapes formulas. All other bytes are preserved. */
+/**
+ * Applies `changes` to the roster, and escapes formulas. The other cells keep their exact text.
+ * @param omitted the indexes of the columns to leave out
+ */
 export function fillCells(
   { sheet, places }: Roster,
   changes: readonly ReadonlyMap<number, string>[],
+  omitted: ReadonlySet<number>,
 ): Buffer {
   const { separator } = sheet;
   const byLine = new Map(places.map((place, row) => [place, changes[row]]));
@@ -132,7 +136,8 @@ export function fillCells(
       const text = formatCell(changed?.get(i) ?? cell, separator);
       return old.startsWith('"') && !text.startsWith('"') ? `"${text}"` : text;
     });
-    return all.join(separator) + end;
+    const kept = cells[0] === 'sep=' ? all : all.filter((_, i) => !omitted.has(i));
+    return kept.join(separator) + end;
   };
   const text = sheet.lines.map((line, i) => formatLine(line, byLine.get(i))).join('');
   return encodeText(sheet.mark + text, sheet.encoding);

@@ -23,6 +23,18 @@ function identify(key: string, isCanvas: boolean): string {
 export const hasColumnId = (key: string, roster: Roster): boolean =>
   identify(key, isCanvasExport(roster)).startsWith('ID ');
 
+/** The headers under which Brightspace and Moodle import grades. Canvas and Blackboard use IDs. */
+const IMPORTED_GRADE = new RegExp(
+  String.raw`( (Points Grade|Grade Symbol|Text Grade)|^Adjusted Final Grade \w+)( <.*>)?$|` +
+    String.raw`<[^<>]*MaxPoints[^<>]*>$| \((Real|Percentage|Letter|Feedback)\)$`,
+);
+
+/** Whether a platform would import this column of its gradebook export as grades. */
+export const isImportedGrade = (key: string, roster: Roster): boolean =>
+  hasColumnId(key, roster) ||
+  IMPORTED_GRADE.test(showKey(key)) ||
+  (isCanvasExport(roster) && showKey(key).startsWith('Override '));
+
 /**
  * Finds earlier columns in a new export. Omits a column that is missing or can't be told apart from
  * a different one.

@@ -2,7 +2,7 @@
 import { UsageError } from '../../util/usage-error.ts';
 import { isFilled, type CsvLine } from './csv.ts';
 import { countKnownHeaders, findColumns, type RosterColumns } from './roster-columns.ts';
-import { readSheet, type Sheet } from './read-sheet.ts';
+import { readSheet, type ReadOptions, type Sheet } from './read-sheet.ts';
 
 export type Roster = {
   readonly file: string;
@@ -83,5 +83,5 @@ export function markGradeColumns(roster: Roster, graded: readonly number[]): Ros
 }
 
 /** @throws UsageError */
-export const readRoster = async (file: string, encoding?: string): Promise<Roster> =>
-  parseRoster(await readSheet(file, encoding), file);
+export const readRoster = async (file: string, options?: ReadOptions): Promise<Roster> =>
+  parseRoster(await readSheet(file, options), file);

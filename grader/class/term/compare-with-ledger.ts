@@ -1,6 +1,7 @@
 /** Measures how far a table is from the one that a ledger describes. */
 import { UsageError } from '../../util/usage-error.ts';
 import { isSameCell, readNumber, type Cells } from '../tables/cells.ts';
+import { decodeTable } from '../tables/read-sheet.ts';
 import { digestOf, type Ledger, type StudentRecord } from '../ledger/ledger.ts';
 import { readEdits } from './read-edits.ts';
 
@@ -42,7 +43,8 @@ export function compareWithLedger(
   const edited = structuredClone(ledger);
   const oldRows = edited.students.map(({ savedRow }) => savedRow);
   try {
-    if (!readEdits(edited, bytes, encoding)) return { ledger, edited, distance: Infinity };
+    const { text } = decodeTable(bytes, 'the table', encoding);
+    if (!readEdits(edited, text)) return { ledger, edited, distance: Infinity };
   } catch (error) {
     if (error instanceof UsageError) return { ledger, edited, distance: Infinity };
     throw error;

@@ -199,7 +199,7 @@ function restoreBackup(
 /**
  * Chooses the ledger that goes with the table. It doesn't write any files.
  * @param saved the ledger next to the table
- * @param encoding the roster's encoding
+ * @param encoding the value of `--encoding`
  * @throws UsageError
  */
 export function findRestore(

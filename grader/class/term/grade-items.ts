@@ -21,7 +21,7 @@ import { hasOtherPoints } from './released-points.ts';
 /** The assignment behind one of the table's columns. */
 export type GradeItem = Pick<
   SavedAssignment,
-  'name' | 'lab' | 'target' | 'columnKey' | 'legacySalt'
+  'name' | 'lab' | 'target' | 'columnKey' | 'legacySalt' | 'rosterPath' | 'reportsPath'
 > & {
   readonly aliases?: readonly string[]; // Undefined if the item was last graded before 1.5.0.
   /** The value of `--column`, if the item fills a column of the gradebook. */

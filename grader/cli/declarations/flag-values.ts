@@ -16,6 +16,11 @@ export function parseVirtualTime(typed: string, flag: string): number {
   throw new UsageError(`--${flag} needs a virtual time in milliseconds, not "${typed}".`);
 }
 
+export function parsePoints(typed: string, flag: string): number {
+  if (/^\d+(\.\d+)?$/.test(typed)) return Number(typed);
+  throw new UsageError(`--${flag} needs a number of points, such as 100, not "${typed}".`);
+}
+
 /** Declares a flag that takes a positive integer. */
 export const declareCount = (description: string, max = 999_999_999) => ({
   description,

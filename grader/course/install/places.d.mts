@@ -5,3 +5,4 @@ export function isInstalledCourse(root: string): boolean;
 export function findWorkspace(root: string): string;
 export function openUserCache(owner: string): string;
 export function openBundleFolder(root: string): string;
+export function canWriteInto(folder: string): boolean;

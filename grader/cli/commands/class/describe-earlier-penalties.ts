@@ -9,9 +9,9 @@ import type { GradingSession } from '../../../class/term/grading-session.ts';
 import { groupBy } from '../../../util/group-by.ts';
 import { isInDownload, listLabels, showDownload } from './summary.ts';
 
-/** A run without `--due` keeps the earlier deadline. */
+/** An omitted flag keeps its earlier value. */
 const isDifferent = ({ due, penalty }: LatePolicy, earlier: LatePolicy): boolean =>
-  penalty !== earlier.penalty ||
+  (penalty !== undefined && penalty !== earlier.penalty) ||
   (due !== undefined && (due.time !== earlier.due?.time || due.offset !== earlier.due.offset));
 
 /** Whether the policy differs from the item's last one, or from that of a replaced grade. */
@@ -74,7 +74,7 @@ export function describeEarlierPenalties(
     if (penalized.length === 0) return [];
     return [
       `Some late work in ${quote(showKey(key))} is still penalized under an earlier --due or ` +
-        '--late. To apply the new ones, regrade these downloads:',
+        '--late. To apply the new ones, pass them for these downloads too:',
       ...[...groupBy(penalized, ({ download }) => download)].map(
         ([download, students]) =>
           `  ! ${showDownload(files.table, download)}: ${listLabels(students)}`,

@@ -1,9 +1,9 @@
 /** Tells the instructor which flags a run reuses, and which differ from the previous run. */
 import path from 'node:path';
-import { formatMoment } from '../../../class/download/parse-time.ts';
 import { quote } from '../../../class/submission/items.ts';
 import type { Cells } from '../../../class/tables/cells.ts';
 import type { GradeItem } from '../../../class/term/grade-items.ts';
+import { formatPolicy } from '../../../class/term/late-policies.ts';
 import type { LatePolicy, SavedSuite } from '../../../class/ledger/ledger.ts';
 import { quoteForShell } from '../../../util/quote-for-shell.ts';
 import { toTypedPath } from '../../args/typed-path.ts';
@@ -11,10 +11,10 @@ import type { Flags } from '../../declarations/index.ts';
 import { isInColumn, type ItemMatch, type KnownTable } from './find-grade-item.ts';
 
 /** Returns the flags that the ledger saves for each grade item, in their stored form. */
-export function describeFlags(flags: Flags<'class'>, { due, penalty: late }: LatePolicy): Cells {
+export function describeFlags(flags: Flags<'class'>, policy: LatePolicy): Cells {
   const { salt, column, seeds } = flags;
   const base = flags.base !== 'mine' && flags.base;
-  const all = Object.entries({ salt, column, seeds, base, due: due && formatMoment(due), late });
+  const all = Object.entries({ salt, column, seeds, base, ...formatPolicy(policy) });
   return Object.fromEntries(all.flatMap(([flag, one]) => (one ? [[flag, `${one}`]] : [])));
 }
 
@@ -28,45 +28,41 @@ export const showSuite = (suite: GradeItem['suite'], { folder }: KnownTable): st
       : 'the built-in tests'
     : `--suites ${quoteForShell(toTypedPath(path.resolve(folder, suite.path)))}`;
 
-export const describeFirstRun = (
-  suite: SavedSuite | undefined,
-  now: Cells,
-  table: KnownTable,
-): string =>
-  `Grading with ${showSuite(suite, table)}` +
-  (now['salt']
-    ? '.'
-    : '. There is no --salt, so the seeds are the ones that students see at home.');
+/** The values that a run uses for each flag. Students may have different deadlines. */
+export type UsedFlags = {
+  readonly [Flag in keyof Flags<'class'>]?: readonly (string | undefined)[];
+};
 
-const NO_SALT = 'This run has no --salt. If earlier runs used a salt, pass it again.';
+/** Says in one line which of these flags came from earlier runs. Never shows the salt. */
+export function describeReused(typed: Flags<'class'>, used: UsedFlags): string[] {
+  const reused = Object.entries(used).flatMap(([flag, values]) => {
+    const [value, other] = new Set(values.filter(Boolean));
+    if (value === undefined || typed[flag as keyof UsedFlags] !== undefined) return [];
+    if (other !== undefined) return `each student's --${flag}`;
+    return flag === 'salt' ? 'the salt' : showFlag(flag, value);
+  });
+  return reused.length > 0 ? [`Reusing from earlier runs: ${reused.join(', ')}.`] : [];
+}
 
+/** Lists the flags that differ from the item's last run. A late policy is never dropped. */
 export function describeFlagChanges(typed: Flags<'class'>, now: Cells, item?: GradeItem): string[] {
   const inferred = { ...(item?.column && { column: item.column }), ...typed };
   const old = item ? (item.flags ?? describeFlags(inferred, item.latePolicy)) : now;
-  const kept = (['salt', 'column'] as const).filter((flag) => now[flag] && !typed[flag]);
-  const changed = Object.keys({ ...old, ...now }).filter((flag) => old[flag] !== now[flag]);
-  return [
-    ...kept.map(
-      (flag) =>
-        `Reusing ${flag === 'salt' ? '--salt' : showFlag(flag, now[flag])} from the previous run.`,
-    ),
-    ...changed.map(
-      (flag) =>
-        `${['due', 'late'].includes(flag) ? 'An earlier' : 'The previous'} run used ` +
-        `${showFlag(flag, old[flag])}; this run uses ${showFlag(flag, now[flag])}.`,
-    ),
-    ...(item && !item.flags && now['salt'] === undefined ? [NO_SALT] : []),
-  ];
+  return Object.keys({ ...old, ...now })
+    .filter((flag) => old[flag] !== now[flag] && (now[flag] || !['due', 'late'].includes(flag)))
+    .map((flag) =>
+      flag === 'salt'
+        ? 'This run uses a different salt from the previous one.'
+        : `The previous run used ${showFlag(flag, old[flag])}; this run uses ` +
+          `${showFlag(flag, now[flag])}.`,
+    );
 }
 
-/**
- * Lists the flags that the previous run passed and this run omits. Includes only flags that affect
- * scores and aren't reused automatically.
- */
+/** `--seeds` is for trials, so it's the only flag that affects scores and isn't reused. */
 export const listOmittedFlags = (typed: Flags<'class'>, item?: GradeItem): string[] =>
-  (['seeds', 'base'] as const)
-    .filter((flag) => item?.flags?.[flag] && typed[flag] === undefined)
-    .map((flag) => showFlag(flag, item?.flags?.[flag]));
+  item?.flags?.['seeds'] && typed.seeds === undefined
+    ? [showFlag('seeds', item.flags['seeds'])]
+    : [];
 
 /**
  * Warns if a new suite resembles an earlier suite. The instructor may have meant to replace the
@@ -90,9 +86,9 @@ const EARLIER_REPORTS =
   'Until you regrade the other downloads, their reports show what the earlier suite allowed.';
 
 export function describeSuiteChanges(
-  { suites, reports }: Flags<'class'>,
+  { reports }: Flags<'class'>,
   now: SavedSuite | undefined,
-  { suite: old }: GradeItem,
+  { suite: old, reportsPath }: GradeItem,
   table: KnownTable,
 ): string[] {
   const before = showSuite(old, table);
@@ -100,12 +96,11 @@ export function describeSuiteChanges(
   const isChanged = now && old?.digest && old.digest !== now.digest;
   const isNewlyRecorded = now && old && old.path === undefined;
   return [
-    ...(now && suites === undefined ? [`Reusing ${after} from the previous run.`] : []),
     ...(before === after || isNewlyRecorded
       ? []
       : [`The previous run used ${before}; this run uses ${after}.`]),
     ...(isChanged ? ['The suite has changed since the previous run.'] : []),
-    ...(isChanged && reports !== undefined ? [EARLIER_REPORTS] : []),
+    ...(isChanged && (reports ?? reportsPath) !== undefined ? [EARLIER_REPORTS] : []),
   ];
 }
 

@@ -38,7 +38,7 @@ export function describeRestore({ restore, files }: GradingSession): string[] {
         ]),
     ...(undone?.reportsPath === undefined
       ? []
-      : ['  To correct the reports of the undone runs, grade their labs again with --reports.']),
+      : ['  To correct the reports of the undone runs, grade their labs again.']),
   ];
 }
 

@@ -20,6 +20,8 @@ export type ItemQuery = {
   /** The index of the gradebook column that `--column` selects. */
   readonly column: number | undefined;
   readonly suite: SavedSuite | undefined;
+  /** Whether `--no-suites` asks for the built-in tests. */
+  readonly isBuiltIn: boolean;
 };
 
 export type ItemMatch = {
@@ -87,13 +89,13 @@ function findBySuite(
 }
 
 /**
- * Finds the grade item for a run without `--suites`. An item that uses a suite matches only if its
- * column is in the gradebook or has the requested name.
+ * Finds the grade item for a run without `--suites`. A gradebook column comes first, then the
+ * column of the built-in tests, then that of a suite.
  * @throws UsageError
  */
 function findByDefault(
   items: readonly GradeItem[],
-  { name, target, column }: ItemQuery,
+  { name, target, column, isBuiltIn }: ItemQuery,
   table: KnownTable,
 ): GradeItem | undefined {
   const builtIn = items.find(({ suite }) => !suite);
@@ -111,7 +113,13 @@ function findByDefault(
         'Choose one with --column.',
     );
   const missing = items.find((item) => item.column !== undefined);
-  return inGradebook[0] ?? missing ?? builtIn ?? items.find((item) => item.name === name);
+  const found = inGradebook[0] ?? missing ?? builtIn ?? items.find((item) => item.name === name);
+  if (found || isBuiltIn) return found;
+  if (items.length < 2) return items[0];
+  throw new UsageError(
+    `This table has several suites for ${target}: ${items.map((item) => item.name).join(', ')}. ` +
+      'Choose one with --suites.',
+  );
 }
 
 /** @throws UsageError if the command could mean several items */

@@ -133,21 +133,18 @@ export function readSettings({ only, salt, seeds, base = 'mine' }: Flags<'class'
 }
 
 /** Parses the deadline and the late penalty. @throws UsageError */
-export function readLatePolicy({ due: typed, late, reports }: Flags<'class'>): LatePolicy {
+export function readLatePolicy({ due: typed, late }: Flags<'class'>): LatePolicy {
   if (late !== undefined && !isPenalty(late))
     throw new UsageError(
       `--late needs a penalty such as 10%/day, 2/hour, 50% or 0, not "${late}".`,
     );
-  if (typed === undefined) return {};
+  if (typed === undefined) return { penalty: late };
   const due = parseDeadline(typed);
   if (!due)
     throw new UsageError(
       `--due needs a time such as 2026-03-04T23:59 or 2026-03-04T23:59-05:00, not "${typed}".`,
     );
-  if ((late ?? reports) !== undefined) return { due, penalty: late };
-  throw new UsageError(
-    '--due requires --reports (to show who was late) or --late (to apply a penalty).',
-  );
+  return { due, penalty: late };
 }
 
 /** Locates the decisions file, defaulting to the one from the previous run. @throws UsageError */
@@ -165,21 +162,12 @@ export function findDecisions(
       `Can't find ${file}, and this table was last graded with the decisions in ${earlier}. ` +
         `Pass the file's location with --decisions, or use an empty file to discard all decisions.`,
     );
-  if (isMissing)
-    return {
-      file,
-      remarks:
-        (typed ?? earlier) === undefined
-          ? []
-          : [`Can't find ${typed ?? file}, so no decisions or teams were loaded.`],
-    };
+  if (isMissing && typed !== undefined)
+    throw new UsageError(`Can't find ${typed}. To start a decisions file, create an empty one.`);
+  // A shared file that was empty may be gone. If so, the table goes back to its own.
+  if (isMissing) return { file: files.decisions, remarks: [] };
   const isOther = Boolean(earlier) && earlier !== file;
-  const remarks = [
-    ...(file === files.decisions
-      ? []
-      : [`Using the decisions in ${file}, as in the previous run.`]),
-    ...(isOther ? [`The decisions in ${earlier} no longer apply to this table.`] : []),
-  ];
+  const remarks = isOther ? [`The decisions in ${earlier} no longer apply to this table.`] : [];
   return { file, remarks };
 }
 

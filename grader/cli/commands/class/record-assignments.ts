@@ -1,7 +1,10 @@
+import { isForOneAssignment } from '../../../class/download/lateness.ts';
+import { relativeToTable } from '../../../class/tables/class-files.ts';
 import type { Cells } from '../../../class/tables/cells.ts';
 import type { TableColumn } from '../../../class/term/find-overrides.ts';
 import { hashVersion, nameTarget, type GradeItem } from '../../../class/term/grade-items.ts';
 import type { GradingSession } from '../../../class/term/grading-session.ts';
+import { describeFlags } from './describe-flags.ts';
 import type { RecalledAssignments } from './recall-assignments.ts';
 
 type Target = RecalledAssignments['targets'][number];
@@ -13,15 +16,9 @@ type Target = RecalledAssignments['targets'][number];
 const hasOtherTests = ({ suite, flags }: GradeItem, hasSuite: boolean, now: Cells): boolean =>
   Boolean(suite) !== hasSuite || hashVersion('', flags ?? now) !== hashVersion('', now);
 
-/** Returns the flags of an item's late policy, if it has both a deadline and a penalty. */
-function pickLatePolicy(item: GradeItem | undefined): Cells {
-  const { due, late } = item?.flags ?? {};
-  return due && late ? { due, late } : {};
-}
-
 /** Computes the ledger's new entry and flags for one target. */
 function describeAssignment(
-  { name, item, aliases, ...asked }: Target,
+  { name, item, aliases, lastPolicy, ...asked }: Target,
   { lab, key, formerKey = '' }: TableColumn,
   { ledger, selectedKeys }: GradingSession,
   { settings, tests, savedSuite, savedFlags }: RecalledAssignments,
@@ -42,23 +39,48 @@ function describeAssignment(
   return {
     old,
     entry: { name, lab, target, columnKey, suite, version, assumedVersion, legacySalt, aliases },
-    // Keep the previous late policy if this run omits it, so that later runs can still warn.
-    flags: { ...pickLatePolicy(item), ...flags, ...(title && { column: title }) },
+    flags: { ...describeFlags({}, lastPolicy), ...flags, ...(title && { column: title }) },
   };
+}
+
+/**
+ * A newer export replaces the roster of the other columns that it covers, because the older one
+ * lacks the latest students and manual grades.
+ */
+function shareRoster({ ledger, list, layout, columns }: GradingSession, rosterPath?: string): void {
+  if (!list.roster || isForOneAssignment(list.roster)) return;
+  for (const assignment of ledger.assignments ?? []) {
+    const { name, columnKey } = assignment;
+    const isAdded = ledger.flags?.[name]?.['column'] === undefined;
+    const isExported =
+      layout.roster.includes(columnKey) && !columns.some(({ key }) => key === columnKey);
+    if (isAdded || isExported) assignment.rosterPath = rosterPath;
+  }
 }
 
 /**
  * Saves this run's assignments in the ledger. A `--student` run keeps the previously saved suite
  * and flags, so that it doesn't affect later runs.
  */
-export function recordAssignments(session: GradingSession, recalled: RecalledAssignments): void {
-  const { ledger, columns } = session;
+export function recordAssignments(
+  session: GradingSession,
+  recalled: RecalledAssignments,
+  reports: string | undefined,
+): void {
+  const { ledger, columns, files, list } = session;
+  const paths = {
+    rosterPath: list.roster && relativeToTable(files, list.roster.file),
+    reportsPath: reports && (relativeToTable(files, reports) || '.'),
+  };
+  shareRoster(session, paths.rosterPath);
+  ledger.reportsPath = paths.reportsPath ?? ledger.reportsPath;
+  ledger.encoding = session.encoding;
   for (const target of recalled.targets) {
     const column = columns.find(({ name }) => name === target.name);
     if (!column) continue;
     const { old, entry, flags } = describeAssignment(target, column, session, recalled);
     const others = (ledger.assignments ?? []).filter((assignment) => assignment !== old);
-    ledger.assignments = [...others, entry];
+    ledger.assignments = [...others, { ...old, ...entry, ...paths }];
     (ledger.flags ??= {})[target.name] = flags;
   }
 }

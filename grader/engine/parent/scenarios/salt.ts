@@ -8,7 +8,6 @@ import { createSeed } from '../../protocol/seeds.ts';
 /** Anyone who has seen a run can test guesses of the salt, so each guess must be expensive. */
 const SCRYPT_COST = { N: 2 ** 15, r: 8, p: 1, dkLen: 32 };
 const KEY_BYTES = 8;
-const MIN_SALT_LENGTH = 16;
 
 const secrets = new Map<string, Uint8Array>();
 
@@ -37,8 +36,3 @@ export const deriveSeed = (
   number: number,
   { salt, seedKey }: SeedSource,
 ): string => createSeed(scenario, number, salt ? deriveSeedKey(salt, scenario, number) : seedKey);
-
-export const warnAboutShortSalt = (salt: string | undefined): string[] =>
-  salt && salt.length < MIN_SALT_LENGTH
-    ? ['A student could guess a salt this short. For new assignments, use 20 random letters.']
-    : [];

@@ -5,7 +5,15 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { gradeWithStubSuite, stubSuite } from '../../support/class/stub-suites.ts';
-import { CLIENT, makeFolder, runClass, writeFiles, zip } from '../../support/class/try-class.ts';
+import {
+  NEW_SALT,
+  OLD_SALT,
+  CLIENT,
+  makeFolder,
+  runClass,
+  writeFiles,
+  zip,
+} from '../../support/class/try-class.ts';
 
 function startTerm(files = {}) {
   const program = zip({ [CLIENT]: '1', 'labs/lab3-raft/raft.ts': '3' });
@@ -62,10 +70,13 @@ test('a renamed suite keeps its column and its decisions, and nobody is regraded
   expect([code, table]).toEqual([0, { tests: '106,101' }]);
 });
 
-test('without --column, the built-in tests get a column of their own', async () => {
+test('without --column, a suite is reused until --no-suites adds a column', async () => {
   const { run } = startTerm(stubSuite('lab1', 'lab1', 2, 'other'));
   await run(SUITE);
-  expect((await run()).said).toMatch(/"tests" was graded with --suites \S*a\/tests/);
+  expect((await run()).table).toEqual({ tests: '101,' });
+  expect((await run({ 'no-suites': true })).said).toMatch(
+    /"tests" was graded with --suites \S*a\/tests/,
+  );
   const { table } = await run({ suites: 'lab1' });
   expect(table).toEqual({ tests: '101,', lab1: '1,', 'lab1-2': '201,' });
 });
@@ -128,10 +139,11 @@ test('an old ledger asks for the suite once, and unknown versions are not outdat
 
 test('a table that has lost its ledger asks for the suite too', async () => {
   const { top, run } = startTerm();
-  await run({ ...SUITE, column: 'One' });
+  const flags = { column: 'One', salt: OLD_SALT };
+  await run({ ...SUITE, ...flags });
   fs.rmSync(`${top}/grades.ledger.json`);
-  await expect(run({ ...LATE, column: 'One' })).rejects.toThrow('last graded with a suite');
-  expect((await run({ ...LATE, ...SUITE, column: 'One' })).table).toEqual({ One: '101,101' });
+  await expect(run({ ...LATE, ...flags })).rejects.toThrow('last graded with a suite');
+  expect((await run({ ...LATE, ...SUITE, ...flags })).table).toEqual({ One: '101,101' });
 });
 
 test("a second suite never takes over the first one's column by resembling it", async () => {
@@ -165,7 +177,7 @@ test('regrading one student with other settings marks only that grade as outdate
   ]);
 });
 
-test.each([SUITE, { salt: 'new' }])('old grades are outdated after adding %o', async (flags) => {
+test.each([SUITE, { salt: NEW_SALT }])('old grades are outdated after adding %o', async (flags) => {
   const { run, downgrade } = startTerm();
   await run({ column: 'One' });
   downgrade();
@@ -187,20 +199,20 @@ test("an old ledger's superseded suite doesn't bring its scores back", async () 
 
 test('an old column keeps its seeds until it gets a new salt', async () => {
   const { run, downgrade } = startTerm();
-  await run({ salt: 'old' });
+  await run({ salt: OLD_SALT });
   downgrade();
   const settings = [];
   const runTasks = (tasks, onEnd) => {
     settings.push(tasks[0].job.settings);
     return gradeWithStubSuite(tasks, onEnd);
   };
-  for (const flags of [{}, LATE, { labs: ['lab3'] }, { salt: 'new' }])
+  for (const flags of [{}, LATE, { labs: ['lab3'] }, { salt: NEW_SALT }])
     await run({ ...flags, runTasks });
   expect(settings).toEqual([
-    { seedKey: 'old' },
-    { seedKey: 'old' },
-    { salt: 'old' },
-    { salt: 'new' },
+    { seedKey: OLD_SALT },
+    { seedKey: OLD_SALT },
+    { salt: OLD_SALT },
+    { salt: NEW_SALT },
   ]);
 });
 
@@ -215,17 +227,14 @@ test('a suite that reads files itself is always regraded, and needs review', asy
   ]);
 });
 
-test.each([{ seeds: 9 }, { base: 'solution' }])(
-  'omitting %o needs review if a score changes',
-  async (flags) => {
-    const { run } = startTerm();
-    const runTasks = (tasks, onEnd) =>
-      gradeWithStubSuite(tasks, (task, result) => onEnd(task, { ...result, score: 7 }));
-    await run({ ...flags, runTasks });
-    expect(await run()).toMatchObject({ code: 1, said: expect.stringContaining('omitted --') });
-    expect((await run()).code).toBe(0);
-  },
-);
+test('omitting --seeds needs review if a score changes', async () => {
+  const { run } = startTerm();
+  const runTasks = (tasks, onEnd) =>
+    gradeWithStubSuite(tasks, (task, result) => onEnd(task, { ...result, score: 7 }));
+  await run({ seeds: 9, runTasks });
+  expect(await run()).toMatchObject({ code: 1, said: expect.stringContaining('omitted --seeds') });
+  expect((await run()).code).toBe(0);
+});
 
 test("a suite with the same folder name and scenario IDs doesn't overwrite the first", async () => {
   const { top, run } = startTerm(stubSuite('b/tests', 'lab1', 2));
@@ -264,9 +273,9 @@ test.each([
 
 test('using --salt on a table without a ledger warns that the seeds may differ', async () => {
   const { top, run } = startTerm();
-  expect((await run({ salt: 'old' })).said).not.toContain('different seeds');
+  expect((await run({ salt: OLD_SALT })).said).not.toContain('different seeds');
   fs.rmSync(`${top}/grades.ledger.json`);
-  expect((await run({ ...LATE, salt: 'old' })).said).toContain('different seeds');
+  expect((await run({ ...LATE, salt: OLD_SALT })).said).toContain('different seeds');
 });
 
 test("a trial's suite carries over to the whole lab, but its --seeds don't", async () => {

@@ -25,8 +25,8 @@ test('a class can be graded without the solutions', async () => {
 
 test("a lab that needs an earlier lab's solution says which folder to restore", async () => {
   const { code, out } = await gradeClass('lab4a');
-  expect(out).toContain('to use instead. Restore the folder solutions/lab3-raft.');
-  expect(code).toBe(2);
+  expect(out).toContain('costs no points again. Restore solutions/lab3-raft.');
+  expect([code, fs.existsSync(course.path('lab4a.csv'))]).toEqual([2, false]);
 });
 
 test('an autograder can be built without the solutions', async () => {

@@ -142,7 +142,12 @@ describe.for(DATABASES)('on $name', (one) => {
     // The worker lacks this secret.
     vi.stubEnv(wire.SECRET_VARIABLE, 'ours');
     expect(
-      await runCommand('class', [path.join(top, 'submissions'), ...flags, '--salt', 'new']),
+      await runCommand('class', [
+        path.join(top, 'submissions'),
+        ...flags,
+        '--salt',
+        'the salt of a later run',
+      ]),
     ).toBe(2);
     expect(fs.readFileSync(out, 'utf8')).toContain(
       `a different secret. Set ${wire.SECRET_VARIABLE}`,

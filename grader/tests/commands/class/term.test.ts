@@ -198,7 +198,7 @@ test('with --late, the on-time attempt counts, and decisions persist across runs
   expect(readText(`${reports}/tmarsk/lab1.txt`)).toContain(
     'Individual deadline: 2026-03-09 23:59.',
   );
-  const { rows } = await runClass(top, { download: 'late', column: 'Lab 1' });
+  const { rows } = await runClass(top, { download: 'late', column: 'Lab 1', late: '0' });
   expect(rows.map((row) => row.join().split('\t').at(-1))).toEqual(['"70"', '"42.5"', '"60"']);
 });
 
@@ -252,7 +252,7 @@ test.each([
 test('the decisions path is remembered, and a missing file is reported', async () => {
   const text = 'submission,students,note,lab,points\n,ibrand,why,lab1,to 68\n,ibrand,why,lab2,5\n';
   const top = start(ROSTERS.plain(), { 'ibrand.zip': work(7) }, { 'all.csv': text });
-  expect((await runClass(top, { decisions: `${top}/al.csv` })).said).toContain("Can't find");
+  await expect(runClass(top, { decisions: `${top}/al.csv` })).rejects.toThrow("Can't find");
   await runClass(top, { decisions: `${top}/all.csv` });
   expect((await runClass(top)).scores[0]).toBe('68');
   await expect(runClass(top, { decisions: `${top}/al.csv` })).rejects.toThrow("Can't find");
@@ -342,7 +342,7 @@ test('regrading an old download never replaces a newer attempt', async () => {
     top,
     decide('old/ibrand.zip,ibrand,,,,,2026-03-04 10:00', ',ibrand,,,,,2026-03-06 10:00'),
   );
-  expect((await runClass(top, LATE)).scores[0]).toBe('1');
+  expect((await runClass(top, LATE)).scores[0]).toBe('5.6');
 });
 
 test("--overwrite for one student keeps a teammate's manual grade", async () => {

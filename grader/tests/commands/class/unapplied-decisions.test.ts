@@ -92,7 +92,7 @@ test('a row for the column that a lab has left needs review', async () => {
 });
 
 test('a typed path is remembered before its file has rows, in any column order', async () => {
-  const { top, run, decide } = await startTerm('Canvas');
+  const { top, run, decide } = await startTerm('Canvas', { 'term.csv': '' });
   const codes = [(await run({ decisions: `${top}/term.csv` })).code, (await run()).code];
   writeFiles(top, {
     'term.csv': 'points,note,lab,students,submission\n+2,why,lab1,ada,\n',

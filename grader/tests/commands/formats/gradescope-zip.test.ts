@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { strFromU8, unzipSync } from 'fflate';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { beforeAll, expect, test } from 'vitest';
 import { createAutograder, gradescopeCommand } from '../../../cli/commands/gradescope.ts';
+import { openOwnSalt } from '../../../course/own-salt.ts';
 import { ROOT } from '../../../course/paths.ts';
 import { linkPackages } from '../../support/link-packages.ts';
 import { Gradescope } from '../../support/formats/schemas.ts';
@@ -88,14 +89,25 @@ test('a rejected upload for a sum of steps is out of the points of those steps',
   expect(run('gradescope', 'lab1b1+lab1b2', inBox('steps.zip'))).toContain(`points to ${of}.`);
 });
 
-test("a new autograder's salt and points are printed", () => {
+test("an autograder gets the course's salt, which is never printed", () => {
   const file = inBox('new.zip');
   const start = [path.join(ROOT, 'grader/start.mjs'), 'gradescope', 'lab1a+lab1b', file];
   const { stdout } = spawnSync(process.execPath, start, { cwd: ROOT, encoding: 'utf8' });
-  const [flag = 'nothing'] = /--salt \S{20}$/m.exec(stdout) ?? [];
   const script = unzipSync(fs.readFileSync(file))['run_autograder'];
-  expect(new TextDecoder().decode(script)).toContain(`${flag} `);
+  expect(strFromU8(script)).toContain(`--salt ${openOwnSalt()} `);
+  expect(stdout).not.toContain(openOwnSalt());
   expect(stdout).toContain('autograder points to 55.');
+});
+
+test('a rebuilt autograder keeps its salt, and no other file is replaced', async () => {
+  const build = (name: string, flags = {}) =>
+    gradescopeCommand({ words: ['lab1a', inBox(name)], flags });
+  const flag = `--salt 'it'\\''s old' `;
+  writeFiles(box, { 'old.zip': zipSync({ run_autograder: strToU8(flag) }), 'other.zip': 'mine' });
+  await build('old.zip');
+  expect(strFromU8(unzipSync(fs.readFileSync(inBox('old.zip')))['run_autograder'])).toContain(flag);
+  await expect(build('other.zip')).rejects.toThrow('not one of our autograders');
+  await expect(build('short.zip', { salt: 'abc' })).rejects.toThrow('could guess this salt');
 });
 
 test('an autograder accepts --base solution, but no path', async () => {

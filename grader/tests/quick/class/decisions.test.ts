@@ -34,7 +34,7 @@ test('unmatched submissions go in the decisions file, and the answers are applie
   const second = await runClass(top);
   expect([second.code, second.scores]).toEqual([0, ['', '7', '8', '8', '5']]);
   expect(fs.readFileSync(`${top}/grades.decisions.csv`, 'utf8')).toBe(
-    `${answers}zed,,Not on the roster.\r\n`,
+    `${answers}zed,,Not on the roster.,,,,\r\n`,
   );
 });
 

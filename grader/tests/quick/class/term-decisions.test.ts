@@ -17,7 +17,8 @@ const DUE = '2026-03-04 23:59';
 function judge({ at, due = DUE, ownDue, late = '10%/day', isLate, status = '' }) {
   const history = { entries: { lab1: { rosterTimes: { time: '', status, due: '' } } } };
   const policy = { penalty: late, due: parseMoment(due), extendedDue: parseMoment(ownDue ?? '') };
-  const time = judgeLateness({ moment: at && parseMoment(at), isLate, history }, 'lab1', policy);
+  const attempt = { sender: {}, moment: at && parseMoment(at), isLate, history };
+  const time = judgeLateness(attempt, 'lab1', policy, false);
   return explainUnknownPenalty(time, late) ? 'doubt' : applyPenalty(80, time, late).points;
 }
 

@@ -1,5 +1,6 @@
 /** A course platform's gradebook. The formats are reconstructed from public documentation. */
 import { formatCsv } from '../../../class/tables/csv.ts';
+import { addTo } from '../../../class/tables/people.ts';
 
 export type Column = {
   readonly id: number;
@@ -8,6 +9,8 @@ export type Column = {
   /** The cells, by login. */
   readonly cells: Record<string, string>;
 };
+
+type Table = readonly (readonly string[])[];
 
 type Format = {
   readonly hasIds: boolean;
@@ -60,6 +63,8 @@ export class Gradebook {
   readonly platform: Platform;
   readonly format: Format;
   readonly #logins: readonly string[];
+  /** The headers that each column has had in an export, oldest first. */
+  readonly #headers = new Map<Column, string[]>();
 
   constructor(platform: Platform, logins: readonly string[]) {
     [this.platform, this.format, this.#logins] = [platform, FORMATS[platform], logins];
@@ -78,6 +83,7 @@ export class Gradebook {
 
   export(columns: readonly Column[] = this.columns): string {
     const { header, identify, nameColumn } = this.format;
+    for (const column of columns) addTo(this.#headers, column, nameColumn(column));
     const points = ['    Points Possible', '', '', '', ...columns.map(({ maximum }) => maximum)];
     const empty = this.platform === 'Moodle' ? '-' : '';
     return formatCsv([
@@ -90,16 +96,29 @@ export class Gradebook {
     ]);
   }
 
-  /** Returns a table's grade cells, by student and column. Numbers lose their trailing zeros. */
-  readGrades(table: readonly (readonly string[])[]): string[][] {
+  /** Returns the index of a column in a table, or -1 if the table leaves it out. */
+  locate([header = []]: Table, column: Column): number {
+    const name = this.#headers.get(column)?.findLast((one) => header.includes(one));
+    return name === undefined ? -1 : header.indexOf(name);
+  }
+
+  /**
+   * Returns a table's grade cells, by student and column. Numbers lose their trailing zeros. A
+   * column that the table leaves out has the gradebook's cells, which an import wouldn't change.
+   */
+  readGrades(table: Table, columns: readonly Column[] = this.columns): string[][] {
     return table
       .slice(-this.#logins.length)
-      .map((row) => row.slice(this.format.header.length).map(simplifyCell));
+      .map((row, i) =>
+        columns.map((column) =>
+          simplifyCell(row[this.locate(table, column)] ?? column.cells[this.#logins[i]]),
+        ),
+      );
   }
 
   /** Imports a table that was made from an export of `columns`. Empty cells change nothing. */
-  import(table: readonly (readonly string[])[], columns: readonly Column[] = this.columns): void {
-    const grades = this.readGrades(table);
+  import(table: Table, columns: readonly Column[] = this.columns): void {
+    const grades = this.readGrades(table, columns);
     for (const [row, login] of this.#logins.entries())
       for (const [i, { cells }] of columns.entries()) {
         const cell = grades[row]?.[i] ?? '';

@@ -29,7 +29,7 @@ export async function startTerm(platform: Platform, files: Files = {}, flags: Cl
     writeFiles(top, { 'roster.csv': book.export(columns) });
     const { code, said, read } = await runClass(top, typed);
     table = read('grades.csv');
-    const grades = book.readGrades(table);
+    const grades = book.readGrades(table, columns);
     return { code, said, cells: columns.map((_, i) => grades.map((row) => row[i]).join()) };
   }
   function edit(login: string, text: string): void {
