@@ -21,6 +21,11 @@ export type Scenario = {
    * when the first step is done. A bug in one of the other steps can make it fail again.
    */
   readonly steps: readonly [string, ...string[]];
+  /**
+   * An earlier step whose work this scenario tests, because it couldn't be tested until now. A
+   * report names that step, and its hints come first. It doesn't affect the rules or the score.
+   */
+  readonly earlierStep?: string;
   readonly points: number;
   /** The behavior being tested, as a statement that can be true or false. */
   readonly title: string;

@@ -36,6 +36,10 @@ const NetworkSchema = z
 /** The fields that the grader reads before running a scenario. Others aren't validated here. */
 const ScenarioSchema = z.looseObject({
   steps: z.array(z.string(), "expected a list such as ['A2']").min(1),
+  earlierStep: z
+    .string()
+    .regex(/^[A-Z]\d+$/, "expected a step such as 'A1'")
+    .optional(),
   points: z.int().nonnegative(),
   title: z.string().min(1),
   note: z.string().optional(),
@@ -83,10 +87,12 @@ function findSchemaProblem(
 
 function findStepProblem(
   file: string,
-  { steps }: Scenario,
+  { steps, earlierStep = '' }: Scenario,
   part: Part,
 ): ScenarioProblem | undefined {
   const ids = part.steps.map(({ id }) => id);
+  if (earlierStep >= steps[0])
+    return createProblem(file, 'earlierStep', `earlierStep: expected a step before ${steps[0]}`);
   if (ids.includes(steps[0])) return undefined;
   const text = `steps: the first must be a step of part ${part.id}, which has ${ids.join(', ')}`;
   return createProblem(file, 'steps', text);
@@ -119,6 +125,7 @@ function createStrictSchema(kit: LabKit, stepIds: readonly string[]): z.ZodType 
   return z.strictObject({
     ...ScenarioSchema.shape,
     steps: listOf(stepIds).min(1),
+    earlierStep: z.enum(stepIds, `expected one of ${stepIds.join(', ')}`).optional(),
     extraRules: ruleIds,
     ignoredRules: ruleIds,
     cites: z.string().optional(),
