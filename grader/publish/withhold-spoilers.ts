@@ -11,6 +11,9 @@ const ANSWERS_PAGE = 'docs/answers.md';
 /** Matches a table row, a listed command or a comment that needs a worked answer. */
 const OFFER = /^(?=\||npm run |<!--).*(npm run solution lab\d+[a-z]|--answer\b).*\r?\n/gm;
 
+/** Matches the paragraph in which an assignment recommends its debrief. */
+const DEBRIEF_OFFER = /^Read \[the debrief\]\((.+\r?\n)+(\r?\n)?/gm;
+
 /** Matches the tag that says where a code block is from. */
 const ORIGIN = /(?:^|\s)(?:file|quotes)=["']?([^"'#\s]+)/;
 /** Matches TypeScript that builds on a solution, as a mutant does. */
@@ -63,5 +66,5 @@ export function withholdSpoilers(
     listSpoiledKinds(file, fence).some((kind) => withheld.includes(kind)),
   );
   const text = removeFences(page, fences);
-  return lacksAnswers ? text.replaceAll(OFFER, '') : text;
+  return lacksAnswers ? text.replaceAll(OFFER, '').replaceAll(DEBRIEF_OFFER, '') : text;
 }
