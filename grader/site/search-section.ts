@@ -8,4 +8,6 @@ export type SearchSection = {
   /** The words in bold, which mark the terms that the section defines. */
   readonly terms: string;
   readonly text: string;
+  /** Whether the section explains a topic, only makes use of it, or is something else. */
+  readonly role: 'explains' | 'uses' | 'other';
 };

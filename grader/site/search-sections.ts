@@ -6,7 +6,7 @@ import {
   type Token,
 } from '../publish/markdown.ts';
 import { loadKit } from '../labs/run-scenario.ts';
-import type { Lab } from '../labs/index.ts';
+import { LABS, type Lab } from '../labs/index.ts';
 import type { SitePage } from './course.ts';
 import type { SearchSection } from './search-section.ts';
 
@@ -20,7 +20,7 @@ const listBoldWords = ({ children }: Token): string[] =>
     all[i - 1]?.type === 'strong_open' ? wordsOf(word) : [],
   );
 
-type Section = Omit<SearchSection, 'id' | 'href' | 'page'> & { readonly anchor: string };
+type Section = Omit<SearchSection, 'id' | 'href' | 'page' | 'role'> & { readonly anchor: string };
 
 const HEADINGS = new Set<string | undefined>(['heading_open', 'th_open']);
 
@@ -47,17 +47,35 @@ export function findSections({ tokens, headings }: MarkdownPage): Section[] {
 async function findRuleSections(lab: Lab): Promise<Section[]> {
   const { rules } = (await loadKit(lab.id)).rules;
   const own = rules.filter((rule) => rule.lab === undefined);
-  return own.map(({ id, sentence }) => ({ heading: id, anchor: id, terms: '', text: sentence }));
+  // Later labs check this lab's rules under longer names, such as `raft/one-vote`.
+  const kits = await Promise.all(LABS.map(({ id }) => loadKit(id)));
+  const inherited = kits.flatMap((kit) => kit.rules.rules).filter((rule) => rule.lab === lab.id);
+  return own.map(({ id, sentence }) => {
+    const names = new Set(
+      inherited.map((rule) => rule.id).filter((name) => name.endsWith(`/${id}`)),
+    );
+    return { heading: id, anchor: id, terms: [...names].join(' '), text: sentence };
+  });
+}
+
+/** The pages that list commands or pose problems. */
+const USING_PAGES = /^(commands|questions|problems|exam-problems)\.html$/;
+
+function findRole({ kind, file }: SitePage, { heading }: Section): SearchSection['role'] {
+  if (USING_PAGES.test(file) || heading === 'Exercises') return 'uses';
+  return kind === 'note' || file === 'glossary.html' ? 'explains' : 'other';
 }
 
 export async function collectSearchSections(
   pages: readonly SitePage[],
 ): Promise<readonly SearchSection[]> {
-  const found = pages.map(async ({ kind, lab, text, title, file }) => {
+  const found = pages.map(async (page) => {
+    const { kind, lab, text, title, file } = page;
     const sections =
       kind === 'rules' && lab ? await findRuleSections(lab) : text ? findSections(text) : [];
     return sections.map(({ anchor, ...section }) => ({
       ...section,
+      role: findRole(page, { anchor, ...section }),
       page: title,
       href: `${file}#${anchor}`,
     }));

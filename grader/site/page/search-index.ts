@@ -38,6 +38,9 @@ const stem = (word: string): string =>
 /** Each word of the query that a section lacks multiplies its score by this much. */
 const MISSING_WORD_WEIGHT = 0.6;
 
+/** A reader who searches for a term usually wants it explained. */
+const ROLE_WEIGHTS = { explains: 1, other: 0.8, uses: 0.15 } as const;
+
 /** Stems blur "reliable" and "reliability", so favor a section that defines exactly the query. */
 function weighName({ heading, terms }: SearchSection, query: string): number {
   const join = (text: string): string => ` ${listWords(text).join(' ').toLowerCase()} `;
@@ -89,7 +92,11 @@ export function createSearch(
       const missing = [...words].flatMap(([term, word]) =>
         terms.some((one) => one.startsWith(term)) ? [] : word,
       );
-      const weight = score * weighName(section, query) * MISSING_WORD_WEIGHT ** missing.length;
+      const weight =
+        score *
+        ROLE_WEIGHTS[section.role] *
+        weighName(section, query) *
+        MISSING_WORD_WEIGHT ** missing.length;
       return { section, missing, weight, isMatch: (word: string) => terms.includes(stem(word)) };
     });
     return results.toSorted((a, b) => b.weight - a.weight);

@@ -59,3 +59,13 @@ test('a match is highlighted in any of its forms', () => {
 test.each(['', '?!', 'zzyzx'])('"%s" finds nothing', (query) => {
   expect(search(query)).toEqual([]);
 });
+
+test.each([
+  ['linearizable', /^(17|glossary)/],
+  ['commitIndex', /^(12|glossary)/],
+  ['Figure 8', /^13#figure-8/],
+  ['raft/one-vote', /^lab3#one-vote/],
+  ['npm run crash-test', /^commands/],
+])('the first result for "%s" explains it', (query, place) => {
+  expect(listTopFive(query)[0]).toMatch(place);
+});
