@@ -1,6 +1,7 @@
 /** The script shared by the site's pages: search, copy buttons, navigation and progress. */
 import { watchAnswerFolds } from './answer-folds.ts';
 import { createCopyButton } from './copy-button.ts';
+import { PlaceKeeper } from './place-keeper.ts';
 import { showEditorProgress } from './editor-progress.ts';
 
 /** Loads the search script on demand, because it contains the full text of the course. */
@@ -70,6 +71,7 @@ addEventListener('focusin', ({ target }) => {
 });
 const places = document.querySelector('#places');
 if (places) highlightCurrentSection(places);
+new PlaceKeeper().start();
 watchAnswerFolds();
 showEditorProgress();
 // The Back button may restore a stale page from the back/forward cache.

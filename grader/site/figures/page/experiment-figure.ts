@@ -3,7 +3,7 @@ import type { FigureExperiment } from '../run/figure-engine.ts';
 import { findCurves, type MeasuredRows } from '../run/run-experiment.ts';
 import type { DrawChart } from './chart.ts';
 import { loadPart } from './load-part.ts';
-import { QuestionPanel } from './question-panel.ts';
+import { QuestionPanel, type AnswerMemory } from './question-panel.ts';
 import { loadEngine } from './run-figure.ts';
 
 function createTable([heading = [], ...rows]: MeasuredRows): HTMLElement {
@@ -22,17 +22,18 @@ export class ExperimentFigure {
   readonly #dial = html('div', { class: 'dial', role: 'group', hidden: true });
   #value: number | undefined;
 
-  constructor(lab: string, experiment: FigureExperiment) {
+  constructor(lab: string, experiment: FigureExperiment, memory: AnswerMemory) {
     this.#lab = lab;
     this.#experiment = experiment;
     this.#value = experiment.dial?.value;
-    this.#question = new QuestionPanel(experiment, () => void this.#measure());
+    this.#question = new QuestionPanel(experiment, memory, () => void this.#measure());
     this.element.append(
       html('p', { class: 'opening' }, experiment.opening),
       this.#result,
       this.#question.element,
       this.#dial,
     );
+    if (this.#question.isAnswered) void this.#measure();
   }
 
   async #measure(): Promise<void> {

@@ -27,5 +27,11 @@ for (const { element, run } of findFigures()) {
   labs.set(visible, parseRunName(run).lab);
   observer.observe(visible);
 }
-const linked = parseLink(location.hash);
-if (linked && [...labs.values()].includes(linked.lab)) loadLab(linked.lab);
+
+function loadLinkedLab(): void {
+  const linked = parseLink(location.hash);
+  if (linked && [...labs.values()].includes(linked.lab)) loadLab(linked.lab);
+}
+
+loadLinkedLab();
+addEventListener('hashchange', loadLinkedLab);

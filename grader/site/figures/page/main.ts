@@ -1,6 +1,6 @@
 /** Replaces one lab's static figures with interactive ones. */
 import { parseRunName } from '../run/recorded-run.ts';
-import { NO_CHANGES } from '../run/run-changes.ts';
+import { NO_CHANGES, type RunChanges } from '../run/run-changes.ts';
 import { parseLink } from '../run/run-link.ts';
 import type { FigureExperiment, FigurePlay } from '../run/figure-engine.ts';
 import { ExperimentFigure } from './experiment-figure.ts';
@@ -31,15 +31,28 @@ function replaceText(figure: HTMLElement, live: HTMLElement): void {
   figure.classList.add('live');
 }
 
-/** Makes a play's figure interactive. If the URL links to this play, applies the link's changes. */
+/** Makes a play's figure interactive, and has it follow the links to its run. */
 async function openPlay(lab: ShownLab, play: FigurePlay, figure: HTMLElement): Promise<void> {
-  const linked = parseLink(location.hash);
-  const isLinked = linked?.lab === lab.id && linked.story === play.id;
-  const live = await PlayFigure.open(lab, play, isLinked ? linked.changes : NO_CHANGES);
-  // Keep the text version if there is no program to run.
-  if (!live) return;
-  replaceText(figure, live.element);
-  if (isLinked) figure.scrollIntoView();
+  const findChanges = (): RunChanges | undefined => {
+    const linked = parseLink(location.hash);
+    return linked?.lab === lab.id && linked.story === play.id ? linked.changes : undefined;
+  };
+  const show = async (): Promise<void> => {
+    const changes = findChanges();
+    const live = await PlayFigure.open(lab, play, changes ?? NO_CHANGES, figure.dataset);
+    // Keep the text version if there is no program to run.
+    if (!live) return;
+    replaceText(figure, live.element);
+    // After Reload or Back, `PlaceKeeper` has the reader's own place.
+    if (changes && history.state === null) figure.scrollIntoView();
+  };
+  addEventListener('hashchange', () => findChanges() && void show().catch(reportError));
+  // A link to the current URL doesn't cause a `hashchange`.
+  addEventListener('click', ({ target }) => {
+    const link = target instanceof Element ? target.closest('a') : null;
+    if (link?.href === location.href && findChanges()) figure.scrollIntoView();
+  });
+  await show();
 }
 
 export async function openFigures(lab: PageLab): Promise<void> {
@@ -54,7 +67,8 @@ export async function openFigures(lab: PageLab): Promise<void> {
     const experiment = lab.experiments.find(isWanted(story));
     // An error in one figure shouldn't stop the others from loading.
     if (play) await openPlay(lab, play, element).catch(reportError);
-    else if (experiment) replaceText(element, new ExperimentFigure(lab.id, experiment).element);
+    else if (experiment)
+      replaceText(element, new ExperimentFigure(lab.id, experiment, element.dataset).element);
   }
   document.documentElement.dataset['figures'] = 'ready';
 }

@@ -12,7 +12,7 @@ import { formatLink } from '../run/run-link.ts';
 import type { FigurePlay } from '../run/figure-engine.ts';
 import type { FigureRun } from '../run/run-play.ts';
 import { Explorer } from './explorer.ts';
-import { QuestionPanel } from './question-panel.ts';
+import { QuestionPanel, type AnswerMemory } from './question-panel.ts';
 import { runFigure } from './run-figure.ts';
 import { unroll } from './unroll.ts';
 
@@ -64,18 +64,25 @@ export class PlayFigure {
     lab: ShownLab,
     play: FigurePlay,
     changes: RunChanges,
+    memory: AnswerMemory,
   ): Promise<PlayFigure | undefined> {
     const shownRun = await runFigure(lab.id, play, changes);
-    return shownRun && new PlayFigure(lab, play, changes, shownRun);
+    return shownRun && new PlayFigure(lab, play, changes, shownRun, memory);
   }
 
-  private constructor(lab: ShownLab, play: FigurePlay, changes: RunChanges, shownRun: FigureRun) {
+  private constructor(
+    lab: ShownLab,
+    play: FigurePlay,
+    changes: RunChanges,
+    shownRun: FigureRun,
+    memory: AnswerMemory,
+  ) {
     this.#lab = lab;
     this.#play = play;
     this.#changes = changes;
     this.#shownRun = shownRun;
     this.#diagram.layOut = (run, width) => createWrappedLayout(run, lab.view.labels, width);
-    this.#question = new QuestionPanel(play, () => this.#continue());
+    this.#question = new QuestionPanel(play, memory, () => this.#continue());
     this.#explorer = new Explorer(lab.view, {
       move: (move) => this.#move(move),
       change: (next) => void this.#change(next),
@@ -159,7 +166,8 @@ export class PlayFigure {
     this.#viewerState = this.#read(Infinity);
     this.#viewerState.isPastShown = isPastShown;
     this.#viewerState.select(row);
-    location.replace(formatLink({ lab: this.#lab.id, story: this.#play.id, changes }));
+    const link = formatLink({ lab: this.#lab.id, story: this.#play.id, changes });
+    history.replaceState(history.state, '', link);
     this.#update();
   }
 

@@ -1,0 +1,110 @@
+/**
+ * Keeps the reader's place, open folds and predictions across Reload and Back. The browser restores
+ * only a distance from the top, which is wrong once the figures and folds above have changed size.
+ */
+
+/** A block of the page, and how far its top is below the top of the window. */
+type Place = { readonly block: number; readonly top: number };
+
+/** What `history.state` holds. Elements are identified by their order in the static HTML. */
+type Visit = {
+  readonly place: Place;
+  readonly openFolds: readonly boolean[];
+  /** Each figure's `data-prediction`, which the figure itself reads and writes. */
+  readonly predictions: readonly (string | undefined)[];
+};
+
+/** Browsers limit how often a page may update its history. */
+const SAVE_DELAY_MS = 200;
+
+const CLOSED_FOLD = 'details:not([open])';
+
+const findAll = <E extends HTMLElement>(selector: string): E[] => [
+  ...document.querySelectorAll<E>(`main :is(${selector})`),
+];
+const readVisit = (): Partial<Visit> => (history.state as Visit | null) ?? {};
+
+/** A figure is in a closed fold until it becomes interactive. */
+const measureTop = (block: HTMLElement): number =>
+  (block.closest(CLOSED_FOLD) ?? block).getBoundingClientRect().top;
+
+export class PlaceKeeper {
+  readonly #folds = findAll<HTMLDetailsElement>('details');
+  readonly #figures = findAll('figure');
+  /** An interactive figure replaces its own contents, and the setup above it. */
+  readonly #blocks = findAll('h1, h2, h3, h4, p, li, pre, tr, figure').filter(
+    (block) => !block.matches('figure *, .setup, .setup *'),
+  );
+  /** The place to hold on to while the page grows, until the reader takes over. */
+  #held: Place | undefined;
+  #expected = { y: 0, height: 0 };
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** Call this before any figure becomes interactive. */
+  start(): void {
+    const { openFolds = [], predictions = [] } = readVisit();
+    for (const [i, fold] of this.#folds.entries()) fold.open = openFolds[i] ?? fold.open;
+    for (const [i, { dataset }] of this.#figures.entries())
+      if (predictions[i] !== undefined) dataset['prediction'] = predictions[i];
+
+    history.scrollRestoration = 'manual';
+    this.#followHistory();
+    new ResizeObserver(() => this.#returnToPlace()).observe(document.body);
+    addEventListener('popstate', () => this.#followHistory());
+    addEventListener('scroll', () => this.#followScroll(), { passive: true });
+    for (const type of ['pointerdown', 'keydown'])
+      addEventListener(type, () => (this.#held = undefined));
+    // A click may leave the page at once, or open a fold just afterward.
+    addEventListener('click', () => {
+      this.#save();
+      this.#saveSoon();
+    });
+  }
+
+  #findPlace(): Place {
+    const tops = this.#blocks.map((block) =>
+      block.offsetHeight > 0 && !block.closest(CLOSED_FOLD) ? measureTop(block) : Infinity,
+    );
+    const block = Math.max(
+      0,
+      tops.findLastIndex((top) => top <= 0),
+    );
+    return { block, top: tops[block] ?? 0 };
+  }
+
+  #save(): void {
+    const visit: Visit = {
+      place: this.#held ?? this.#findPlace(),
+      openFolds: this.#folds.map(({ open }) => open),
+      predictions: this.#figures.map(({ dataset }) => dataset['prediction']),
+    };
+    history.replaceState(visit, '');
+  }
+
+  #saveSoon(): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#save(), SAVE_DELAY_MS);
+  }
+
+  #returnToPlace(): void {
+    const block = this.#held && this.#blocks[this.#held.block];
+    if (!this.#held || !block) return;
+    scrollBy(0, measureTop(block) - this.#held.top);
+    this.#expected = { y: scrollY, height: document.documentElement.scrollHeight };
+  }
+
+  #followHistory(): void {
+    clearTimeout(this.#timer);
+    this.#held = readVisit().place;
+    this.#returnToPlace();
+  }
+
+  #followScroll(): void {
+    // The browser also scrolls by itself, when the page changes size.
+    if (this.#held && document.documentElement.scrollHeight !== this.#expected.height)
+      return this.#returnToPlace();
+    if (this.#held && scrollY === this.#expected.y) return;
+    this.#held = undefined;
+    this.#saveSoon();
+  }
+}
