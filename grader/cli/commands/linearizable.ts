@@ -22,7 +22,7 @@ const VERDICTS: Readonly<Record<Verdict['status'], string>> = {
   unknown: 'unknown',
 };
 
-/** How many of a counterexample's operations to list. */
+/** How many of a counterexample's operations to list, nearest to its bad result first. */
 const MAX_PLACES = 10;
 const [EXIT_GOOD, EXIT_BAD, EXIT_NO_VERDICT] = [0, 1, 2];
 
@@ -44,17 +44,21 @@ function explainVerdict(verdict: Verdict, { operations, format }: RecordedHistor
   if (verdict.status === 'yes') return '';
   if (verdict.status === 'unknown') return '  The search gave up: too many operations overlap.';
   const core = verdict.core.flatMap((index) => operations[index] ?? []);
+  const unexplained = operations[verdict.unexplained ?? -1]?.place ?? 0;
   const places = core
     .map(({ place }) => place)
-    .toSorted((a, b) => a - b)
-    .slice(0, MAX_PLACES);
-  const unit = (format === 'json' ? 'operation' : 'line') + (core.length > 1 ? 's' : '');
+    .toSorted((a, b) => Math.abs(a - unexplained) - Math.abs(b - unexplained))
+    .slice(0, MAX_PLACES)
+    .toSorted((a, b) => a - b);
+  const unit = format === 'json' ? 'operation' : 'line';
+  const blame = core.length > 1 ? ` The result at ${unit} ${unexplained} can't be explained.` : '';
+  const see = `See ${unit}${core.length > 1 ? 's' : ''} ${places.join(', ')}`;
   const more = core.length > MAX_PLACES ? `, and ${core.length - MAX_PLACES} more` : '';
   const readsNil = format === 'jepsen' && core.some(({ op, value }) => op === 'get' && !value);
   const remark = readsNil
     ? ' A read of nil means the key was unset here; Knossos would accept it anywhere.'
     : '';
-  return `  ${verdict.reason} See ${unit} ${places.join(', ')}${more}.${remark}`;
+  return `  ${verdict.reason} ${see}${more}.${blame}${remark}`;
 }
 
 type FileResult = { readonly code: number; readonly hasExpectation?: boolean };

@@ -1,6 +1,6 @@
 import { hasReturned } from './event-list.ts';
 import { findForcedOrder } from './forced-order.ts';
-import { ANY_VALUE, NULL_VALUE, type KeyHistory } from './key-history.ts';
+import { ANY_VALUE, NULL_VALUE, type KeyHistory, type KeyOperation } from './key-history.ts';
 import { KeyMachine } from './key-machine.ts';
 import { Search } from './search.ts';
 
@@ -36,6 +36,11 @@ export class KeyCheck {
   /** The linearization that was found, as indexes into the key's operations. */
   get order(): readonly number[] {
     return this.#search?.order ?? this.#order;
+  }
+
+  /** If a search said 'no', the first operation that it couldn't explain. */
+  get unexplained(): KeyOperation | undefined {
+    return this.#search && this.history.operations[this.#search.unexplained];
   }
 }
 

@@ -34,11 +34,11 @@ export function checkStore(
 export function decideStore(
   history: readonly StoreOperation[],
   budget = DEFAULT_BUDGET,
-): KeyCheck[] | { readonly illegal: KeyHistory } | 'unknown' {
+): KeyCheck[] | { readonly illegal: KeyCheck } | 'unknown' {
   const checks: KeyCheck[] = [];
   for (const keyHistory of splitByKey(history)) {
     const check = new KeyCheck(keyHistory);
-    if (check.status === 'no') return { illegal: keyHistory };
+    if (check.status === 'no') return { illegal: check };
     checks.push(check);
   }
   let undecided = checks.filter(({ status }) => status === 'unknown');
@@ -47,7 +47,7 @@ export function decideStore(
     for (const check of undecided) {
       if (remaining <= 0) return 'unknown';
       remaining -= check.run(Math.min(roundBudget, remaining));
-      if (check.status === 'no') return { illegal: check.history };
+      if (check.status === 'no') return { illegal: check };
     }
     undecided = undecided.filter(({ status }) => status === 'unknown');
   }
@@ -80,8 +80,8 @@ function sortByCall(operations: KeyOperation[]): void {
   }
 }
 
-function explainViolation(illegal: KeyHistory, history: readonly StoreOperation[]): Verdict {
-  const core = findCore(illegal); // A small set of operations that shows the violation.
+function explainViolation(illegal: KeyCheck, history: readonly StoreOperation[]): Verdict {
+  const core = findCore(illegal);
   // `findCore` replaces an observed value with `ANY_VALUE` if the violation doesn't depend on it.
   const isReplyIgnored = ({ index, before: observed }: KeyOperation): boolean => {
     const { answer, succeeded } = history[index] as StoreOperation;
@@ -89,9 +89,10 @@ function explainViolation(illegal: KeyHistory, history: readonly StoreOperation[
   };
   return {
     status: 'no',
-    reason: describeCore(core, illegal.values, history),
-    core: core.map(({ index }) => index),
-    blind: core.filter(isReplyIgnored).map(({ index }) => index),
+    reason: describeCore(core, illegal.history.values, history),
+    core: core.operations.map(({ index }) => index),
+    blind: core.operations.filter(isReplyIgnored).map(({ index }) => index),
+    unexplained: core.unexplained.index,
   };
 }
 

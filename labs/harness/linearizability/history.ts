@@ -40,7 +40,7 @@ export type ModelOperation<Input, Output> = Interval & {
   readonly output?: Output | undefined;
 };
 
-/** The result of a check. `order`, `core` and `blind` contain indexes into the history. */
+/** The result of a check. It refers to operations by their indexes in the history. */
 export type Verdict =
   | {
       readonly status: 'yes';
@@ -58,6 +58,8 @@ export type Verdict =
        * values that they read, because the writes of those values aren't in the core.
        */
       readonly blind: readonly number[];
+      /** The operation in `core` whose result can't be explained. Only `checkStore` sets it. */
+      readonly unexplained?: number;
     }
   /** The search ran out of budget. Don't treat this as a pass. */
   | { readonly status: 'unknown' };

@@ -41,6 +41,8 @@ export class Search {
   #status: 'yes' | 'no' | 'unknown' = 'unknown';
   /** The number of configurations visited so far. */
   visited = 0;
+  /** The latest-returning operation that the search has been waiting for, or -1. */
+  #furthest = -1;
 
   constructor(machine: StateMachine) {
     this.#machine = machine;
@@ -53,6 +55,11 @@ export class Search {
   /** The linearization, as indexes into `operations`. Complete only once `run` returns 'yes'. */
   get order(): readonly number[] {
     return this.#order;
+  }
+
+  /** Once `run` returns 'no', the first operation whose return no order can get past. */
+  get unexplained(): number {
+    return this.#furthest;
   }
 
   /** Visits up to `budget` more configurations. Returns 'unknown' if the search isn't finished. */
@@ -108,10 +115,20 @@ export class Search {
       this.#status = 'yes'; // No returns are left, so every completed operation is linearized.
       return;
     }
+    this.#noteProgress(event - size);
     if (this.#deadEnds.size > 0 && this.#deadEnds.has(this.#encodeConfiguration(state))) return;
     choices = choices.filter((choice) => choice.return < Infinity || this.#isUseful(state, choice));
     if (choices.length > 1) choices.sort((a, b) => (a.return < b.return ? 1 : -1));
     this.#branches.push({ state, depth: this.#order.length, choices });
+  }
+
+  #noteProgress(awaited: number): void {
+    if (awaited === this.#furthest) return;
+    const { operations } = this.#machine;
+    const time = (operations[awaited] as TimedOperation).return;
+    const best = operations[this.#furthest]?.return ?? -Infinity;
+    // The event list orders simultaneous returns by index.
+    if (time > best || (time === best && awaited > this.#furthest)) this.#furthest = awaited;
   }
 
   /** Of two equivalent operations, only the one that returns first needs to be tried. */

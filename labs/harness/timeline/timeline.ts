@@ -31,7 +31,12 @@ import { headerLines, createLayout } from './layout.ts';
 import { isShown } from './describe.ts';
 import { listLines, type ListOptions } from './list.ts';
 import { createNewsFilter } from './repeats.ts';
-import { selectEntries, type TraceSelection } from './select.ts';
+import {
+  selectEntries,
+  type SelectedTrace,
+  type TimelineForm,
+  type TraceSelection,
+} from './select.ts';
 import type { TraceEvent } from '../world/trace.ts';
 
 export {
@@ -59,10 +64,18 @@ function hideRepeats(events: readonly TraceEvent[], options: TimelineOptions): T
   return foldsRepeats && !hasSelection ? { ...options, focus: createNewsFilter(events) } : options;
 }
 
+/** Selects the entries that `renderTimeline` or `renderList` shows. */
+export const selectTimeline = (
+  events: readonly TraceEvent[],
+  options: TimelineOptions,
+  form: TimelineForm,
+): SelectedTrace =>
+  selectEntries(events.filter(isShown(options)), hideRepeats(events, options), form);
+
 /** Renders a space-time diagram, or a list if there are too many nodes to fit. */
 export function renderTimeline(events: readonly TraceEvent[], options: TimelineOptions): string {
   const { width, unicode = true, color } = options;
-  const selected = selectEntries(events.filter(isShown(options)), hideRepeats(events, options));
+  const selected = selectTimeline(events, options, 'diagram');
   const layout = createLayout(selected, {
     width,
     glyphs: chooseGlyphs(unicode),
@@ -76,7 +89,6 @@ export function renderTimeline(events: readonly TraceEvent[], options: TimelineO
 
 /** Renders one line per event, with message IDs in parentheses. */
 export function renderList(events: readonly TraceEvent[], options: TimelineOptions): string {
-  const shown = events.filter(isShown(options));
-  const selected = selectEntries(shown, hideRepeats(events, options), 'list');
+  const selected = selectTimeline(events, options, 'list');
   return renderLines(listLines(selected, options), options.color);
 }

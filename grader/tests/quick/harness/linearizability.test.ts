@@ -1,5 +1,17 @@
 import { expect, test } from 'vitest';
-import { checkModel, checkStore, type Model, type StoreOperation, type Verdict } from '#harness';
+import {
+  checkModel,
+  checkStore,
+  createRandom,
+  type Model,
+  type StoreOperation,
+  type Verdict,
+} from '#harness';
+import { readCore } from '../../../tools/linearizability/fuzz.ts';
+import {
+  corruptHistory,
+  createRandomHistory,
+} from '../../../tools/linearizability/random-history.ts';
 
 type OperationEnd = { readonly answer?: string | null; readonly succeeded?: boolean };
 type Times = readonly [call: number, end: number];
@@ -207,4 +219,62 @@ test('any model can be checked: a queue returns the oldest item first', () => {
     core: [0, 2],
     blind: [0],
   });
+});
+
+/** Five overlapping clients write the values 0 to 4 and read them. The `i`th acts at time `i`. */
+function createRegisterHistory(length: number, lostShare = 0): StoreOperation[] {
+  const draw = createRandom(String(length), 'register');
+  let value: string | null = null;
+  return Array.from({ length }, (_, i) => {
+    const times = [i - 2 * draw(), i + 2 * draw()] as const;
+    const caller = client(`c${i % 5}`);
+    if (draw() < 0.5) return caller.get(times, value);
+    value = String(Math.floor(5 * draw()));
+    return caller.put(draw() < lostShare ? [times[0], NEVER] : times, value);
+  });
+}
+
+test.each([
+  [400, 0],
+  [1000, 0.01],
+  [10_000, 0],
+])('one bad read among %i operations is named (%f of writes are lost)', (length, lostShare) => {
+  const bad = 0.9 * length;
+  const history = createRegisterHistory(length, lostShare);
+  const reason = 'c1 read "never", which was never written.';
+  const read = c1.get([bad, bad + 1], 'never');
+  expect(checkStore([...history, read])).toMatchObject({
+    reason,
+    core: [length],
+    unexplained: length,
+  });
+
+  // The value's only write is far outside the window that is shrunk.
+  const stale = checkStore([...history, read, c2.put([5, 6], 'never')]);
+  expect(stale).toMatchObject({ unexplained: length, core: expect.arrayContaining([length + 1]) });
+  expect(stale.reason).toMatch(/^c1 read "never", but c\d had written/);
+  expect(stale.core.length).toBeLessThan(5);
+});
+
+test('the core of a long random history is never linearizable, and has the bad result', () => {
+  const draw = createRandom('long', 'cores');
+  let failures = 0;
+  for (let i = 0; i < 300; i++) {
+    const answers = (['all', 'some', 'none'] as const)[i % 3];
+    const shape = {
+      operations: 150,
+      answers,
+      hasUniqueValues: i % 2 === 0,
+      duration: 3,
+      lost: 0.02,
+      removals: 0.1,
+    };
+    const history = corruptHistory(draw, createRandomHistory(draw, shape));
+    const verdict = checkStore(history);
+    if (verdict.status !== 'no') continue;
+    failures++;
+    expect(checkStore(readCore(history, verdict)).status).toBe('no');
+    expect(verdict.core).toContain(verdict.unexplained);
+  }
+  expect(failures).toBeGreaterThan(50);
 });
