@@ -1,4 +1,4 @@
-import type { TraceEvent } from '#harness';
+import type { EventOf, TraceEvent } from '#harness';
 import type { Recording } from '../engine/protocol/recording.ts';
 
 /** The parts of a rule's description that the viewer shows. */
@@ -22,8 +22,12 @@ export type RecordedRun<Events = readonly TraceEvent[]> = {
   /** Identifies the run within its page, for example "Shrunk run". */
   readonly name: string;
   readonly events: Events;
-  /** The total number of events. If the run was truncated, `events` has only the last ones. */
+  /** The total number of events. If the run was truncated, `events` has fewer. */
   readonly eventCount: number;
+  /** Set if `events` is only a part of a run whose length is unknown. */
+  readonly isExcerpt?: true;
+  /** Set if the run was stopped on request, before it had a verdict. */
+  readonly isStopped?: true;
   readonly digest: string;
   /** Set if this run replays the first run's conditions with a different program. */
   readonly isComparison?: true;
@@ -46,24 +50,37 @@ export type RunDocument<Events = readonly TraceEvent[]> = {
 export const SHORTEST_RUN = 'Shrunk run';
 export const WHOLE_RUN = 'Whole run';
 
+/** Whether a run has all of its events. Otherwise, no state can be derived from them. */
+export const isWhole = ({ events, eventCount, isExcerpt }: RecordedRun): boolean =>
+  !isExcerpt && events.length >= eventCount;
+
 /** The fields that we need from a host's result. */
 type TracedRun = {
   readonly tail: readonly TraceEvent[];
   readonly eventCount: number;
-  readonly run: { readonly digest: string };
+  readonly run: {
+    readonly digest: string;
+    readonly violation?: Omit<EventOf<'violation'>, 'type'> | undefined;
+    readonly isCut?: boolean | undefined;
+  };
 };
 
-export const toRecordedRun = (
+export function toRecordedRun(
   name: string,
-  { tail, eventCount, run }: TracedRun,
+  { tail, eventCount, run: { digest, violation, isCut } }: TracedRun,
   recording?: Recording,
-): RecordedRun => ({
-  name,
-  events: tail,
-  eventCount,
-  digest: run.digest,
-  ...(recording && { recording }),
-});
+): RecordedRun {
+  // A run that is too long to trace has only a sample of its events.
+  const lacksViolation = violation && !tail.some(({ type }) => type === 'violation');
+  return {
+    name,
+    events: lacksViolation ? [...tail, { ...violation, type: 'violation' }] : tail,
+    eventCount,
+    digest,
+    ...(isCut && { isStopped: true }),
+    ...(recording && { recording }),
+  };
+}
 
 /** Copies only the fields that the viewer needs. */
 export const toRuleSummary = ({

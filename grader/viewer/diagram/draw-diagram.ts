@@ -1,14 +1,12 @@
 import type { NodeId } from '#harness';
-import { findNodeOf } from '../run/describe-row.ts';
 import { selectChanges, type LaneChange } from '../run/lane-changes.ts';
-import { findRowFrom } from '../run/navigation.ts';
-import { findMarks, isQuiet, type MomentRow } from '../run/rows.ts';
+import { findMarks, findNodeOf, isQuiet, type MomentRow } from '../run/rows.ts';
 import { colorClass, markMoment, type Drawing, type Highlights } from './drawing.ts';
 import { drawArrow, drawStoppedMessages } from './draw-messages.ts';
-import { describeParting, drawLandmarks, drawTime, drawLabel } from './draw-texts.ts';
+import { drawLandmarks, drawTime, drawLabel } from './draw-texts.ts';
 import { rowCenter, type DiagramLayout } from './layout.ts';
 import { chooseMark } from './marks.ts';
-import { line, mark, shape, text, type Shape } from './shapes.ts';
+import { line, mark, shape, type Shape } from './shapes.ts';
 
 /** Below this row height, only landmark rows are labeled. */
 const MIN_TEXT_HEIGHT = 14;
@@ -47,8 +45,11 @@ function drawRow(drawing: Drawing, place: number): Shape[] {
   const row = run.rows[place];
   if (!row) return [];
   const time = hasLabels(drawing) ? drawTime(drawing, row, place) : [];
-  if (isQuiet(row)) return time;
   const y = rowCenter(layout, place);
+  if (isQuiet(row))
+    return row.differs === undefined
+      ? time
+      : [line('parting', [0, y], [layout.actors - 8, y]), ...time];
   const parts = [
     ...time,
     ...drawStoppedMessages(drawing, row, y),
@@ -75,17 +76,6 @@ export function drawHighlights(
   ];
 }
 
-/** Draws a horizontal line wherever another run diverges from this one. */
-const drawPartings = ({ run, layout }: Drawing): Shape[] =>
-  run.partings.flatMap(({ from, moment }) => {
-    const y = findRowFrom(run, moment) * layout.rowHeight;
-    const words = describeParting(from);
-    return [
-      line('parting', [0, y], [layout.width, y]),
-      text('parting', [layout.width - 8, y - 4], words, 'end'),
-    ];
-  });
-
 /** Draws rows `first` through `last`, inclusive. */
 export function drawRows(drawing: Drawing, first: number, last: number): Shape[] {
   const { run } = drawing;
@@ -97,6 +87,5 @@ export function drawRows(drawing: Drawing, first: number, last: number): Shape[]
     ...run.arrows.findBetween(first, last).flatMap((arrow) => drawArrow(drawing, arrow)),
     ...places.flatMap((place) => drawRow(drawing, place)),
     ...(hasLabels(drawing) ? [] : drawLandmarks(drawing, [first, last])),
-    ...drawPartings(drawing),
   ];
 }

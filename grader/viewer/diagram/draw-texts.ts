@@ -1,6 +1,5 @@
 import { clipText, formatDuration, wrapText } from '../../../labs/harness/timeline/text.ts';
 import { describeQuiet, describeRow } from '../run/describe-row.ts';
-import { findRowFrom } from '../run/navigation.ts';
 import { isQuiet, type MomentRow, type Row } from '../run/rows.ts';
 import type { Drawing } from './drawing.ts';
 import { CHARACTER_WIDTH, rowCenter, TIME_WIDTH, type DiagramLayout } from './layout.ts';
@@ -11,8 +10,6 @@ const BASELINE = 4;
 
 export const formatTime = (at: number): string => at.toFixed(1);
 
-export const describeParting = (from: string): string => `${from} differs`;
-
 const timeText = ({ layout }: Drawing, { at }: Row, place: number): Shape =>
   text('time', [TIME_WIDTH, rowCenter(layout, place) + BASELINE], formatTime(at), 'end');
 
@@ -20,6 +17,8 @@ const timeText = ({ layout }: Drawing, { at }: Row, place: number): Shape =>
 export function drawTime(drawing: Drawing, row: Row, place: number): Shape[] {
   const { run, layout } = drawing;
   const at = [TIME_WIDTH, rowCenter(layout, place) + BASELINE] as const;
+  if (isQuiet(row) && row.differs !== undefined)
+    return [text('parting', [layout.actors, at[1]], describeQuiet(run, place))];
   if (isQuiet(row))
     return [
       text('quiet', at, `⋮ ${formatDuration(Math.round(row.quiet))}`, 'end'),
@@ -69,10 +68,7 @@ export function drawLabel(drawing: Drawing, row: MomentRow, place: number): Shap
   const { actor, words } = describeRow(run, row, labels);
   const { type = 'note' } = run.moments[row.main]?.event ?? {};
   const x = actor === '' ? layout.actors : layout.words;
-  // If another run diverges just below this row, leave room on the right for the divergence label.
-  const parting = run.partings.find(({ moment }) => findRowFrom(run, moment) === place + 1);
-  const taken = parting ? describeParting(parting.from).length + 2 : 0;
-  const room = Math.max(0, Math.floor((layout.width - x) / CHARACTER_WIDTH) - taken);
+  const room = Math.max(0, Math.floor((layout.width - x) / CHARACTER_WIDTH));
   return [
     ...(actor === '' ? [] : [text(`actor ${type}`, [layout.actors, y], actor)]),
     text(`words ${type}`, [x, y], clipText(words, room, '…')),
@@ -89,8 +85,9 @@ export function drawLandmarks(drawing: Drawing, [first, last]: readonly [number,
   return run.landmarks.toReversed().flatMap((place) => {
     const row = run.rows[place];
     const y = rowCenter(layout, place);
-    if (!row || isQuiet(row) || place < first || place > last || y > free) return [];
+    if (!row || place < first || place > last || y > free) return [];
     free = y - TEXT_HEIGHT;
+    if (isQuiet(row)) return drawTime(drawing, row, place);
     return [timeText(drawing, row, place), ...drawLabel(drawing, row, place)];
   });
 }

@@ -43,8 +43,8 @@ export function createLayout(
   const share = width < NARROW ? NARROW_SHARE : COLUMN_SHARE;
   const least = nodes.length > MAX_SPACIOUS_NODES ? MIN_CROWDED_GAP : MIN_GAP;
   const gap = Math.max(least, Math.min(MAX_GAP, ((width - first) * share) / spaces));
-  const actors = first + (nodes.length - 1) * gap + INDENT;
-  const longest = Math.max(...nodes.map((node) => node.length));
+  const actors = first + Math.max(0, nodes.length - 1) * gap + INDENT;
+  const longest = Math.max(0, ...nodes.map((node) => node.length));
   const words = actors + (longest + 2) * CHARACTER_WIDTH;
   return {
     width:

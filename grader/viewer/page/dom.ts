@@ -21,6 +21,10 @@ export const html = <T extends keyof HTMLElementTagNameMap>(
   ...children: readonly (Node | string)[]
 ): HTMLElementTagNameMap[T] => fill(document.createElement(tag), attributes, children);
 
+/** Renders the parts of a text that are in backticks as code. */
+export const renderCode = (text: string): (Node | string)[] =>
+  text.split(/`([^`]+)`/).map((part, i) => (i % 2 === 1 ? html('code', {}, part) : part));
+
 const SVG = 'http://www.w3.org/2000/svg';
 
 export const toSvg = ({ tag, attributes, children }: Shape): SVGElement =>

@@ -16,6 +16,7 @@ function describeItem(
 ): string {
   const row = run.rows[index];
   if (!row) return '';
+  if (isQuiet(row) && row.differs !== undefined) return describeQuiet(run, index);
   if (isQuiet(row)) return `${Math.round(row.quiet)} ms pass. ${describeQuiet(run, index)}`;
   const events = row.moments.flatMap((i) => run.moments[i] ?? []);
   const text = events.map((event) => describeMoment(event, labels)).join('; ');

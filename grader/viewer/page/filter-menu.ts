@@ -1,29 +1,40 @@
-import type { RunFilter } from '../run/run-model.ts';
+import { DEFAULT_FILTER, type RunFilter } from '../run/run-model.ts';
 import type { ViewerState } from '../run/viewer-state.ts';
 import { html } from './dom.ts';
 
-/** A drop-down menu that filters the diagram by node, message kind and time range. */
+/** Counts the settings that differ from the default and hide something. */
+const countRestrictions = ({ hiddenNodes, hiddenKinds, from, to }: RunFilter): number =>
+  hiddenNodes.size +
+  [...hiddenKinds].filter((kind) => !DEFAULT_FILTER.hiddenKinds.has(kind)).length +
+  Number(from > DEFAULT_FILTER.from || to < DEFAULT_FILTER.to);
+
+/** A popover that filters the diagram by node, message kind and time range. */
 export class FilterMenu {
-  readonly element: HTMLDetailsElement;
-  readonly #body = html('div', { class: 'menu' });
+  readonly #button = html('button', { type: 'button', popovertarget: 'filter' });
+  readonly #body = html('div', { id: 'filter', class: 'menu', popover: true });
+  readonly element = html('div', {}, this.#button, this.#body);
   readonly #viewerState: ViewerState;
   readonly #onChange: () => void;
+  #runIndex = 0;
 
   constructor(viewerState: ViewerState, onChange: () => void) {
     this.#viewerState = viewerState;
     this.#onChange = onChange;
-    const summary = html('summary', {}, 'Filter');
-    this.element = html('details', { class: 'filter' }, summary, this.#body);
-    this.element.addEventListener('toggle', () => this.#fill());
-    this.element.addEventListener('keydown', ({ key }) => {
-      if (key !== 'Escape') return;
-      this.element.open = false;
-      summary.focus();
+    this.#body.addEventListener('beforetoggle', ({ newState }) => {
+      if (newState !== 'open') return;
+      this.#fill();
+      this.#body.style.setProperty('--top', `${this.#button.getBoundingClientRect().bottom}px`);
     });
   }
 
-  close(): void {
-    this.element.open = false;
+  update(): void {
+    const { filter, runIndex } = this.#viewerState;
+    // Each run has its own nodes and message kinds.
+    if (runIndex !== this.#runIndex) this.#body.togglePopover(false);
+    this.#runIndex = runIndex;
+    const count = countRestrictions(filter);
+    this.#button.textContent = count > 0 ? `Filter (${count} on)` : 'Filter';
+    this.#button.classList.toggle('active', count > 0);
   }
 
   #change(part: Partial<RunFilter>): void {
@@ -62,7 +73,6 @@ export class FilterMenu {
   }
 
   #fill(): void {
-    if (!this.element.open) return;
     const { allNodes, messageKinds } = this.#viewerState;
     this.#body.replaceChildren(
       this.#createChoices('Nodes', allNodes, 'hiddenNodes'),
@@ -74,6 +84,7 @@ export class FilterMenu {
         this.#createTime('from', 0),
         this.#createTime('to', Infinity),
       ),
+      html('p', {}, 'A violation and its proof are always shown.'),
     );
   }
 }

@@ -6,12 +6,12 @@ import {
 } from '../../engine/parent/evidence/evidence.ts';
 import { toFileName } from '../../engine/parent/evidence/turn-listing.ts';
 import { formatTime } from '../diagram/draw-texts.ts';
-import type { RunDocument } from '../run-document.ts';
+import { isWhole, type RunDocument } from '../run-document.ts';
 import { findCallBars } from '../run/proof-calls.ts';
 import { findViolation, type ProofMoment } from '../run/proof.ts';
 import type { RunModel } from '../run/run-model.ts';
 import { createCallBars } from './call-bars.ts';
-import { button, html } from './dom.ts';
+import { button, html, renderCode } from './dom.ts';
 import { rememberFold, type PanelMemory } from './panel-memory.ts';
 
 const upperFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
@@ -59,7 +59,7 @@ export class Header {
     const question = violation?.text.endsWith('?') ? undefined : advice?.question;
     const verdict = violation
       ? [html('strong', {}, `${violation.rule} broken by ${violation.node}: `), violation.text]
-      : [`This run breaks no rule.${this.#isCutShort(runIndex) ? CUT_SHORT : ''}`];
+      : [this.#describePass(runIndex)];
     const recording = this.#shown.runs[runIndex]?.recording;
     const places = recording ? findEvidenceLines(recording, run.proof) : [];
     const bars = findCallBars(run, this.#labels);
@@ -68,9 +68,9 @@ export class Header {
     this.element.classList.toggle('broken', violation !== undefined);
     this.element.replaceChildren(
       html('p', { class: 'scenario' }, scenario),
-      html('h1', {}, upperFirst(title)),
+      html('h1', {}, ...renderCode(upperFirst(title))),
       html('p', { class: 'verdict' }, ...verdict),
-      ...(question ? [html('p', { class: 'question' }, question)] : []),
+      ...(question ? [html('p', { class: 'question' }, ...renderCode(question))] : []),
       ...this.#describeCut(runIndex),
       ...(bars.length > 0 ? [createCallBars(run, bars, this.#onSelect)] : []),
       html('div', { class: 'proofs' }, ...others.map((one) => this.#createProof(one, places))),
@@ -105,11 +105,19 @@ export class Header {
     return run?.isComparison === true && (last ?? 0) <= (end ?? 0);
   }
 
+  #describePass(runIndex: number): string {
+    if (this.#shown.runs[runIndex]?.isStopped)
+      return 'No rule was broken before --to stopped this run.';
+    return `This run breaks no rule.${this.#isCutShort(runIndex) ? CUT_SHORT : ''}`;
+  }
+
   #describeCut(runIndex: number): HTMLElement[] {
-    const { events = [], eventCount = 0 } = this.#shown.runs[runIndex] ?? {};
-    if (events.length >= eventCount) return [];
-    const [shown, all] = [events.length, eventCount].map((count) => count.toLocaleString('en'));
-    return [html('p', { class: 'cut' }, `Only the last ${shown} of ${all} events are shown.`)];
+    const run = this.#shown.runs[runIndex];
+    if (!run || isWhole(run)) return [];
+    const [shown, all] = [run.events.length, run.eventCount].map((n) => n.toLocaleString('en'));
+    const count = run.isExcerpt ? 'some of this run’s' : `${shown} of this run’s ${all}`;
+    const text = `Only ${count} events are shown, so a gap may hide others.`;
+    return [html('p', { class: 'cut' }, text)];
   }
 
   #createProof(row: ProofMoment, places: readonly EvidenceLine[]): HTMLElement {

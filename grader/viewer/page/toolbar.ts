@@ -1,4 +1,5 @@
 import type { RunDocument } from '../run-document.ts';
+import type { RunModel } from '../run/run-model.ts';
 import type { ViewerState } from '../run/viewer-state.ts';
 import { button, html } from './dom.ts';
 import { FilterMenu } from './filter-menu.ts';
@@ -26,7 +27,7 @@ export class Toolbar {
   readonly #runs: readonly HTMLButtonElement[];
   readonly #past: HTMLButtonElement;
   readonly #filter: FilterMenu;
-  #shownRun = 0;
+  #searched: RunModel | undefined;
 
   constructor(
     { runs }: RunDocument,
@@ -78,21 +79,19 @@ export class Toolbar {
   search(direction: 1 | -1): void {
     if (this.#input.value === '') return;
     const rows = this.#viewerState.search(this.#input.value, direction);
+    this.#searched = this.#viewerState.run;
     const place = rows.indexOf(this.#viewerState.row) + 1;
     this.#found.textContent = rows.length === 0 ? 'not found' : `${place} of ${rows.length}`;
     this.#onChange();
   }
 
   update(): void {
-    const { runIndex } = this.#viewerState;
-    if (runIndex !== this.#shownRun) {
-      // The run has changed, so close the filter menu and clear the search results.
-      this.#filter.close();
-      this.#found.textContent = '';
-      this.#shownRun = runIndex;
-    }
+    const { runIndex, run } = this.#viewerState;
+    if (run !== this.#searched) this.#found.textContent = '';
     for (const [i, one] of this.#runs.entries())
       one.setAttribute('aria-pressed', String(i === runIndex));
+    this.#past.hidden = !this.#viewerState.isWhole;
+    this.#filter.update();
     this.#past.setAttribute('aria-pressed', String(this.#viewerState.isPastShown));
   }
 }

@@ -10,13 +10,13 @@ const isLandmark = (event: TraceEvent): boolean =>
   (event.type === 'fault' && event.phase === 'begin');
 
 /**
- * Finds the rows that help readers navigate a long run: faults, restarts, notes, failures, and the
- * first appearance of each color. In Raft, for example, a new color means a new term.
+ * Finds the rows that help readers navigate a long run: faults, restarts, notes, failures,
+ * partings, and the first appearance of each color. In Raft, a new color means a new term.
  */
 export function findLandmarks({ moments, colors }: RunHistory, rows: readonly Row[]): number[] {
   const shownColors = new Set<number | undefined>([undefined]);
   return rows.flatMap((row, place) => {
-    if (isQuiet(row)) return [];
+    if (isQuiet(row)) return row.differs === undefined ? [] : [place];
     const event = moments[row.main]?.event;
     const isFirst = !shownColors.has(colors[row.main]);
     for (const i of row.moments) shownColors.add(colors[i]);

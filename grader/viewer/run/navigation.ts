@@ -41,7 +41,9 @@ export function moveBy(run: RunModel, from: number, steps: number): number {
   const target = Math.max(0, Math.min(run.rows.length - 1, from + steps));
   if (hasEvent(target)) return target;
   const next = findRow(run, target, direction, hasEvent);
-  return next === target ? from : next;
+  if (next !== target) return next;
+  // A run can begin or end with a row that has no event.
+  return findRow(run, target, direction === 1 ? -1 : 1, hasEvent);
 }
 
 /** Returns the next or previous row on the same node. */

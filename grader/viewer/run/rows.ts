@@ -11,11 +11,20 @@ export type MomentRow = {
   main: number;
   readonly moments: number[];
 };
-/** A row that represents a period of `quiet` ms with no visible events. */
-export type QuietRow = { readonly at: Millis; readonly quiet: Millis };
+/**
+ * A row without events. It represents a period of `quiet` ms with no visible events or, if it has
+ * `differs`, the point where the run of that name diverges from this one.
+ */
+export type QuietRow = { readonly at: Millis; readonly quiet: Millis; readonly differs?: string };
 export type Row = MomentRow | QuietRow;
 
 export const isQuiet = (row: Row): row is QuietRow => 'quiet' in row;
+
+/** Returns the node in whose column an event is drawn. */
+export function findNodeOf(event: TraceEvent): NodeId | undefined {
+  if ('node' in event) return event.node;
+  return event.type === 'drop' ? event.to : undefined;
+}
 
 /** The shortest idle period that gets its own row. */
 const MIN_QUIET: Millis = 40;
@@ -53,6 +62,13 @@ class RowBuilder {
       (stopped ? open.get(event.node) : this.#findRow(event, i)) ?? this.#addRow(event, i);
     row.moments.push(i);
     if ('node' in event) open.set(event.node, row);
+  }
+
+  /** Events after the parting get new rows, so that they are drawn below it. */
+  addParting(differs: string): void {
+    this.rows.push({ at: this.#at, quiet: 0, differs });
+    this.#current.clear();
+    this.#stopped.clear();
   }
 
   #beginInstant(at: Millis): void {
@@ -134,8 +150,12 @@ export type RunRows = {
 export function buildRows(
   moments: readonly TimelineEvent[],
   isWanted: (moment: number) => boolean,
+  partings: readonly { readonly from: string; readonly moment: number }[] = [],
 ): RunRows {
   const builder = new RowBuilder(moments);
-  for (const [i, moment] of moments.entries()) if (isWanted(i)) builder.add(moment, i);
+  for (const [i, moment] of moments.entries()) {
+    for (const parting of partings) if (parting.moment === i) builder.addParting(parting.from);
+    if (isWanted(i)) builder.add(moment, i);
+  }
   return builder.finish();
 }

@@ -4,7 +4,7 @@ import { ArrowIndex } from './arrows.ts';
 import { findLaneChanges, type LaneChanges } from './lane-changes.ts';
 import { findLandmarks } from './landmarks.ts';
 import { REPEATED } from './message-kinds.ts';
-import { buildRows, type RunRows } from './rows.ts';
+import { buildRows, findNodeOf, type RunRows } from './rows.ts';
 import type { RunHistory } from './run-history.ts';
 
 /** Which nodes and message kinds to hide, and which time range to show. */
@@ -59,7 +59,7 @@ function createSelection(
     if (event.type === 'drop' && !nodes.includes(event.to)) return false;
     if (event.type === 'violation' || proves.has(i)) return true;
     if (event.at < from || event.at > to || hiddenKinds.has(kinds[i] ?? '')) return false;
-    return !('node' in event && hiddenNodes.has(event.node));
+    return !hiddenNodes.has(findNodeOf(event) ?? '');
   };
 }
 
@@ -68,9 +68,9 @@ export function arrangeRun(
   filter: RunFilter,
   labels: TimelineLabels,
 ): RunModel {
-  const { moments, links } = history;
+  const { moments, links, partings } = history;
   const nodes = history.nodes.filter((node) => !filter.hiddenNodes.has(node));
-  const { rows, rowOf } = buildRows(moments, createSelection(history, filter, labels));
+  const { rows, rowOf } = buildRows(moments, createSelection(history, filter, labels), partings);
   const arrows = new ArrowIndex(moments, links, rowOf);
   const laneChanges = findLaneChanges(moments, rowOf, nodes);
   const landmarks = findLandmarks(history, rows);

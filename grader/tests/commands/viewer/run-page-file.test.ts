@@ -41,7 +41,7 @@ test('a page from 1.3.0 keeps its recording', async () => {
   expect(readRunPage(file)?.runs).toEqual([{ ...shown.runs[0], name: 'Shrunk run', recording }]);
 });
 
-test('an oversized run loses its earliest events but keeps its total count', async () => {
+test('a large run keeps all of its events', async () => {
   const run = new RecordedTrace().start('a');
   const random = createRandom('long', 'noise');
   for (let i = 0; i < 6000; i++)
@@ -52,10 +52,10 @@ test('an oversized run loses its earliest events but keeps its total count', asy
     );
   const file = path.join(folder, 'long.html');
   fs.writeFileSync(file, await createRunPage('lab1-rpc', createDocument(run)));
-  expect(fs.statSync(file).size).toBeLessThan(1_000_000);
+  expect(fs.statSync(file).size).toBeGreaterThan(1_000_000);
   const [shown] = readRunPage(file)?.runs ?? [];
   expect(shown?.eventCount).toBe(6001);
-  expect(shown?.events.length).toBeLessThan(6001);
+  expect(shown?.events.length).toBe(6001);
   expect(shown?.events.at(-1)).toEqual(run.events.at(-1));
 });
 

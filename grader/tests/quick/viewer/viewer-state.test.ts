@@ -144,3 +144,30 @@ test('proof events and faults are never faded', () => {
     false,
   ]);
 });
+
+test('a run that lacks some events has no state', () => {
+  const whole = recordRun(recordExchange());
+  expect(new ViewerState([whole], countingView).cards).not.toEqual([]);
+  for (const cut of [{ eventCount: 99 }, { isExcerpt: true as const }])
+    expect(new ViewerState([{ ...whole, ...cut }], countingView).cards).toEqual([]);
+});
+
+test("search finds each row's label, and the row that says where another run differs", () => {
+  const run = { ...recordRun(recordExchange()), partings: [{ from: 'Reference', event: 7 }] };
+  const viewerState = new ViewerState([run], countingView);
+  for (const [place, row] of viewerState.run.rows.entries()) {
+    if (isQuiet(row)) continue;
+    const { words } = describeRow(viewerState.run, row, countingView.labels);
+    expect(viewerState.search(words, 1)).toContain(place);
+  }
+  viewerState.search('Reference differs', 1);
+  expect(viewerState.run.rows[viewerState.row - 1]).toMatchObject({ differs: 'Reference' });
+});
+
+test('hiding a node hides the messages that were lost on reaching it', () => {
+  const run = recordExchange();
+  run.lose(run.send('c', 's', { method: 'Ask' }), 'node-down');
+  const viewerState = new ViewerState([recordRun(run)], countingView);
+  viewerState.setFilter({ ...viewerState.filter, hiddenNodes: new Set(['c', 's']) });
+  expect(viewerState.run.rows).toEqual([]);
+});
