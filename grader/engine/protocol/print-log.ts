@@ -13,7 +13,7 @@ export const LAST_PRINTS = 3;
 
 /**
  * The limit for one run's prints, in characters of JSON, which adds about 60 to each. The latest
- * prints are kept. The browser editor lowers the limit to 200,000.
+ * prints are kept. A report's shorter trace has a lower limit.
  */
 const MAX_SIZE = 8_000_000;
 /** The size charged for each extra line of a print, since a replay shows each line as a row. */

@@ -170,7 +170,14 @@ export class EventSampler {
     const [repeats = []] = groupActions(sent, ({ node, to, name }) => `${node} ${to} ${name}`);
     const period = repeats.length < MIN_REPEATS ? Number.MAX_VALUE : ms / repeats.length;
     const answers = this.#answers;
-    this.latest = { ms, messages: sent.length, period, answers, kinds, tail: this.#tail.events };
+    this.latest = {
+      ms,
+      messages: sent.length,
+      period,
+      answers,
+      kinds,
+      tail: this.#tail.finish().tail,
+    };
     this.#reset();
     return this.latest;
   }

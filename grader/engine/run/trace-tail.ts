@@ -1,6 +1,6 @@
 /** Keeps a run's last events for a report, and hashes events to find where two runs diverge. */
 import { hashText, pack, type FaultKind, type Proof, type Script, type TraceEvent } from '#harness';
-import type { ReplayDivergence, Divergence } from '../protocol/messages.ts';
+import type { ReplayDivergence, Divergence, RunWithTrace } from '../protocol/messages.ts';
 import { encodeFault } from './encode-fault.ts';
 import { isPrint, PrintLog } from '../protocol/print-log.ts';
 import { shortenEvent } from './shorten-event.ts';
@@ -65,11 +65,6 @@ export class TraceTail {
     this.#prints = new PrintLog(maxEvents * PRINT_ROOM);
   }
 
-  /** The number of events in the run, not counting the prints that were dropped. */
-  get count(): number {
-    return this.#count + this.#prints.list().length;
-  }
-
   readonly observe = (event: TraceEvent): void => {
     if (isPrint(event)) return this.#prints.add(event, this.#count);
     this.#count++;
@@ -85,8 +80,8 @@ export class TraceTail {
       this.#events = this.#events.slice(-this.#maxEvents);
   };
 
-  /** The retained events. The recent ones also have a size limit, since saves can be large. */
-  get events(): TraceEvent[] {
+  /** Lists the retained events. The recent ones have a size limit, since saves can be large. */
+  finish(): Omit<RunWithTrace, 'run'> {
     const recent = this.#events.slice(-this.#maxEvents);
     let bytesLeft = Math.min(MAX_TRACE_BYTES, this.#maxEvents * AVERAGE_EVENT_BYTES);
     const lastDropped = recent.findLastIndex((event) => (bytesLeft -= byteSize(event)) < 0);
@@ -95,7 +90,13 @@ export class TraceTail {
     const older = this.#proofsAndFaults.filter((event) => !inTail.has(event));
     const relevant = new Set(omitEndedFaults(older));
     const kept = older.filter((event) => relevant.has(event) || this.#isPinned(event));
-    return this.#addPrints([...kept, ...tail]);
+    const isCut = kept.length + tail.length < this.#count;
+    return {
+      tail: this.#addPrints([...kept, ...tail]),
+      // The prints that were dropped don't count, since a separate notice covers them.
+      eventCount: this.#count + this.#prints.list().length,
+      ...(isCut && { completeFrom: (tail[0] ?? recent.at(-1))?.at ?? 0 }),
+    };
   }
 
   #addPrints(events: readonly TraceEvent[]): TraceEvent[] {

@@ -69,7 +69,12 @@ export type GradeReport = {
 };
 
 /** A failed scenario, and the assignment step in which to fix it. */
-export type FailedStep = { readonly scenario: string; readonly step: string };
+export type FailedStep = {
+  readonly scenario: string;
+  readonly step: string;
+  /** An earlier step whose work the scenario tests. */
+  readonly earlierStep?: string;
+};
 
 /** The public fields of a row. A field that is listed here must stay, and be documented. */
 const SCENARIO_FIELDS = [

@@ -39,7 +39,11 @@ const StoredReport = z.looseObject({
       failure: Failure.optional(),
     }),
   ),
-  failures: z.array(z.looseObject({ scenario: z.string(), step: z.string() })).optional(),
+  failures: z
+    .array(
+      z.looseObject({ scenario: z.string(), step: z.string(), earlierStep: z.string().optional() }),
+    )
+    .optional(),
   sourceErrors: z.array(SourceError).optional(),
 });
 export type StoredReport = z.infer<typeof StoredReport>;

@@ -27,7 +27,6 @@ function createFailure(rule: string, { words, events, lines, frames, faults }: F
     lines: body,
     calls: [{ parameters: [], lines: body }],
   });
-  const edited = [...ran, { line: 999, text: 'theEdit();', values: '', isNew: true }];
   const excerpt = { node: 'c1', at: 1, event: text('event'), frames: [], helpers: [] };
   const stack = repeat(frames, (i) => createRun(`function${i}`));
   const first = frames > 0 ? { frames: stack } : { main: createRun('function0') };
@@ -43,7 +42,7 @@ function createFailure(rule: string, { words, events, lines, frames, faults }: F
     failedCalls: repeat(faults, (i) => ({ ...call, method: `Method${i}`, text: text('call') })),
     code: [
       { ...excerpt, ...first, helpers: repeat(lines, (i) => createRun(`helper${i}`)) },
-      { ...excerpt, relation: 'changed', main: createRun('changed', edited) },
+      { ...excerpt, relation: 'sender', main: createRun('sender') },
     ],
   };
 }

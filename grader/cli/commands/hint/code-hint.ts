@@ -34,8 +34,9 @@ export async function findCodeHint(topic: StepTopic, style: TerminalStyle): Prom
     }
     if (!recording) return say(describeNoCode(whyNoRecording), `See the full run: ${command}`);
     const more = say(`More code: npm run replay ${capsule} -- --code`);
+    // If the scenario tests an earlier step, recent edits would only distract.
     const findChanges =
-      options.entry === studentEntry(lab)
+      options.entry === studentEntry(lab) && topic.earlierStep === undefined
         ? compareWithVersions(lab, options.suite?.entries ?? (await readSuite(lab)))
         : undefined;
     const code = codeHintLines(recording, violation, style, findChanges?.(row.steps[0] ?? ''));

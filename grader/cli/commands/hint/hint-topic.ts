@@ -15,6 +15,8 @@ export type StepTopic = {
   readonly opening: readonly string[];
   readonly lab: Lab;
   readonly step: string;
+  /** An earlier step whose work the failing scenario tests. */
+  readonly earlierStep?: string | undefined;
   readonly scenario?: string;
   readonly verdict?: Verdict;
   readonly failure?: ReportRow['failure'];
@@ -110,5 +112,7 @@ export function findReportTopic(
       step,
       sourceErrors,
     };
-  return first && { ...describeRow(lab, first.row, first.step), rows: scenarios, sourceErrors };
+  if (!first) return undefined;
+  const { earlierStep } = failures.find(({ scenario }) => scenario === first.row.id) ?? {};
+  return { ...describeRow(lab, first.row, first.step), earlierStep, rows: scenarios, sourceErrors };
 }

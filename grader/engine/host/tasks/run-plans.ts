@@ -41,8 +41,7 @@ export async function runPlans(task: ExploreTask, context: TaskContext): Promise
     const tracedRun: TracedRun = {
       ...seed,
       run,
-      tail: tail.events,
-      eventCount: tail.count,
+      ...tail.finish(),
       script: faulty,
     };
     return { baseline, faultCount: faults.length, failure: { plan: planIndex, run: tracedRun } };

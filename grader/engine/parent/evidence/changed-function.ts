@@ -1,5 +1,5 @@
 /**
- * Selects the changed function that a practice run's report shows. A line is new if it was written
+ * Selects the changed function that the first hint shows. A line is new if it was written
  * since the failing step last passed or, if it never has, since the student reached that step.
  * Being new doesn't make a function the cause.
  */

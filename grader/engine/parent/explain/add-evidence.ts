@@ -4,8 +4,9 @@ import { ASSERTION } from '../../run/verdict.ts';
 import type { TaskRunner } from '../pool/host-pool.ts';
 import type { Program } from '../submission/submission.ts';
 import type { CodeChanges } from '../evidence/code-changes.ts';
-import { selectReportCode } from '../evidence/code-excerpts.ts';
+import { selectChangedCode, selectReportCode } from '../evidence/code-excerpts.ts';
 import { findEvidenceLines } from '../evidence/evidence.ts';
+import { traceWholeRuns } from './trace-whole-runs.ts';
 import { recordExecution, type RecordingScope } from './record-execution.ts';
 import type { Recording } from '../../protocol/recording.ts';
 
@@ -19,14 +20,16 @@ export function withEvidence(
   const violation = failure?.shrunkRun ? failure.shrunkRun.run.violation : failure?.violation;
   if (!failure || !violation || !recording || violation.rule === ASSERTION) return graded;
   const evidenceLines = findEvidenceLines(recording, violation.proof);
-  const code = selectReportCode(recording, violation, changes);
+  const code = selectReportCode(recording, violation);
+  const changedCode = changes && selectChangedCode(recording, violation, changes);
   const { failedCalls } = recording;
-  return { ...graded, failure: { ...failure, evidenceLines, code, failedCalls } };
+  return { ...graded, failure: { ...failure, evidenceLines, code, changedCode, failedCalls } };
 }
 
 /**
  * Reruns a failure with instrumentation, and adds the evidence from that recording to the result.
- * @param scope 'proof' adds only the evidence; 'tail' also keeps the recordings, for a web page
+ * @param scope 'proof' adds only the evidence; 'tail' also keeps the recordings and all events, for
+ *   the viewer
  */
 export async function addEvidence(
   graded: GradedScenario,
@@ -36,7 +39,9 @@ export async function addEvidence(
   changes?: CodeChanges,
 ): Promise<GradedScenario> {
   const { shrunkRun, trace: original, violation } = graded.failure ?? {};
-  if (graded.verdict !== 'fail' || !violation || !original || original.isUntraced) return graded;
+  if (!original || original.isUntraced) return graded;
+  if (graded.verdict !== 'fail' || !violation)
+    return scope === 'tail' ? traceWholeRuns(graded, program, runner) : graded;
   const recordShrunk = async (): Promise<Recording | undefined> => {
     if (!shrunkRun) return undefined;
     const { script, rules, options, run } = shrunkRun;
@@ -52,5 +57,5 @@ export async function addEvidence(
   const result = withEvidence(graded, shrunkRun ? shrunkRecording : originalRecording, changes);
   if (scope === 'proof' || !result.failure) return result;
   const recordings = { shrunkRun: shrunkRecording, trace: originalRecording };
-  return { ...result, failure: { ...result.failure, recordings } };
+  return traceWholeRuns({ ...result, failure: { ...result.failure, recordings } }, program, runner);
 }

@@ -1,6 +1,9 @@
-import type { TaskRunner } from '../../engine/parent/pool/host-pool.ts';
-import type { ReplayTask, RunTask } from '../../engine/protocol/messages.ts';
-import type { TaskOutcome } from '../../engine/protocol/task-outcome.ts';
+import type { TaskRunner } from '../pool/host-pool.ts';
+import type { ReplayTask, RunTask } from '../../protocol/messages.ts';
+import type { TaskOutcome } from '../../protocol/task-outcome.ts';
+
+/** A replay's trace keeps at most this many events, which is more than anyone would read. */
+export const MAX_REPLAY_EVENTS = 200_000;
 
 /** The numbers of events to fall back on. `TraceTail` limits their size in proportion. */
 const SHORTER_TAILS = [2000, 100];

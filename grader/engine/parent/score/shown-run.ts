@@ -8,6 +8,8 @@ export type ShownRun = {
   /** The run's last events. */
   readonly tail: readonly TraceEvent[];
   readonly eventCount: number;
+  /** `tail` may lack some of the events before this time. */
+  readonly completeFrom: number;
   /** The IDs of the messages that faults affected, which a timeline always shows. */
   readonly faultyMessages?: readonly number[] | undefined;
 };
@@ -16,13 +18,14 @@ export type ShownRun = {
 export function shownRun({ violation, trace, shrunkRun }: FailureDetails): ShownRun | undefined {
   const shown = shrunkRun ?? trace;
   if (!shown) return undefined;
-  const { run, tail, eventCount } = shown;
+  const { run, tail, eventCount, completeFrom = 0 } = shown;
   return {
     // The trace's own copy of the violation isn't used, as its control characters aren't escaped.
     violation: shrunkRun ? run.violation : violation,
     digest: run.digest,
     tail,
     eventCount,
+    completeFrom,
     faultyMessages: shrunkRun?.faultyMessages,
   };
 }

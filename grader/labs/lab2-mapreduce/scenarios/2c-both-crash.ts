@@ -2,6 +2,7 @@ import { defineScenario, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C2'],
+  earlierStep: 'C1',
   points: 2,
   title: 'a map task is completed even if two of three workers crash.',
   note: '09-mapreduce#execute-again',

@@ -3,6 +3,7 @@ import { defineScenario, finishWithoutRescue } from '#kit/lab2';
 
 export default defineScenario({
   steps: ['C2'],
+  earlierStep: 'C1',
   points: 2,
   title: 'if a worker crashes during the last task, an idle worker takes it over.',
   note: '09-mapreduce#execute-again',

@@ -5,6 +5,7 @@ const BYTES = 900;
 
 export default defineScenario({
   steps: ['B3'],
+  earlierStep: 'B2',
   points: 1,
   title: 'a leader rarely sends a command to the same follower twice.',
   note: '12-raft-log#budgets',

@@ -2,6 +2,7 @@ import { proposeSequentially, defineScenario } from '#kit/lab3';
 
 export default defineScenario({
   steps: ['B3'],
+  earlierStep: 'B2',
   points: 1,
   title: 'servers need few messages to apply ten commands.',
   note: '12-raft-log#budgets',

@@ -46,6 +46,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['B3'],
+  earlierStep: 'B2',
   points: 1,
   title: 'a late reply never lowers matchIndex or nextIndex.',
   note: '12-raft-log#next-index',

@@ -4,6 +4,7 @@ const COMMANDS = 40;
 
 export default defineScenario({
   steps: ['B3'],
+  earlierStep: 'B2',
   points: 1,
   title: 'a leader sends heartbeats but no extra messages if a follower does not reply.',
   note: '12-raft-log#budgets',

@@ -4,6 +4,7 @@ import { beginSlowCalm } from '#kit/wide';
 
 export default defineScenario({
   steps: ['B4'],
+  earlierStep: 'B2',
   points: 0,
   title: 'a leader retries immediately even if a rejection arrives after its next heartbeat.',
   note: '12-raft-log#next-index',

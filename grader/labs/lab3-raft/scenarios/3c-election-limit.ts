@@ -10,6 +10,7 @@ import { beginSlowCalm } from '#kit/wide';
 
 export default defineScenario({
   steps: ['C1'],
+  earlierStep: 'A2',
   points: 0,
   title: 'a bare majority elects a leader in time, even if most of it has outdated logs.',
   note: '11-raft-elections#timers',

@@ -5,6 +5,7 @@ const RATES = [0.8, 1, 1.25];
 
 export default defineScenario({
   steps: ['C2'],
+  earlierStep: 'A3',
   points: 1,
   title: 'a leader that was paused follows the new leader.',
   note: '11-raft-elections#step-down',

@@ -6,6 +6,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['D3'],
+  earlierStep: 'D2',
   points: 1,
   title: 'if a snapshot arrives twice, the second copy changes nothing.',
   note: '15-raft-snapshots#install',

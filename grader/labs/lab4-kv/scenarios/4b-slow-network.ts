@@ -2,6 +2,7 @@ import { crashMinority, defineScenario, restartRunning, varyLatency } from '#kit
 
 export default defineScenario({
   steps: ['B4'],
+  earlierStep: 'B1',
   points: 0,
   title: 'calls succeed on a slow network, with a minority down and after a full restart.',
   note: '18-replicated-kv#ask-again',

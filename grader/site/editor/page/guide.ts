@@ -41,6 +41,9 @@ function createAnswerOffer(step: string): Node[] {
   return template ? [document.importNode(template.content, true)] : [];
 }
 
+/** The step that failed, and an earlier step whose work the failing scenario tests. */
+type FailedSteps = { readonly step: string; readonly earlierStep?: string | undefined };
+
 /** The side pane, which shows the current step and its hints, the lab overview, and the rules. */
 export class Guide {
   step = '';
@@ -56,7 +59,7 @@ export class Guide {
   readonly #bar: StepBar;
   readonly #hint = button('Hint', () => this.showHint(), { id: 'hint' });
   /** Hints for the latest failure, which are shown before the step's general hints. */
-  #failure: { readonly step: string; readonly hints: readonly HTMLElement[] } | undefined;
+  #failure: (FailedSteps & { readonly hints: readonly HTMLElement[] }) | undefined;
   readonly #shownHints = html('div', { class: 'hints', tabindex: -1 });
 
   constructor(place: EditorContext, act: Act) {
@@ -149,9 +152,9 @@ export class Guide {
   }
 
   /** Sets the hints for the latest failure, replacing any earlier ones. */
-  setFailureHints(step: string, hints: readonly HTMLElement[]): void {
+  setFailureHints({ step, earlierStep }: FailedSteps, hints: readonly HTMLElement[]): void {
     if (step === this.step || this.#failure?.step === this.step) this.#closeHints();
-    this.#failure = { step, hints };
+    this.#failure = { step, earlierStep, hints };
   }
 
   /** Puts a hint before the others for the latest failure, and shows it if they are showing. */
@@ -173,17 +176,22 @@ export class Guide {
   /** Reveals the next hint. Hints for the latest failure come before the step's general ones. */
   showHint(): void {
     this.showTab('step');
-    const fold = this.#hints.get(this.step);
+    const failure = this.#failure?.step === this.step ? this.#failure : undefined;
+    const folds = [failure?.earlierStep ?? '', this.step].flatMap(
+      (id) => this.#hints.get(id) ?? [],
+    );
+    const findClosed = (fold: HTMLDetailsElement) =>
+      fold.open ? fold.querySelector('details:not([open])') : fold;
+    const hasMore = (fold: HTMLDetailsElement): boolean => !fold.isConnected || !!findClosed(fold);
+    const fold = folds.find(hasMore) ?? folds.at(-1);
     if (!fold) return;
-    const early = this.#failure?.step === this.step ? this.#failure.hints : undefined;
-    const next = early?.find(({ isConnected }) => !isConnected);
-    const preface = html('p', {}, early ? HINT_TEXTS.notOfFailure : HINT_TEXTS.ofSolution);
-    const findClosed = () => (fold.open ? fold.querySelector('details:not([open])') : fold);
+    const next = failure?.hints.find(({ isConnected }) => !isConnected);
+    const preface = html('p', {}, failure ? HINT_TEXTS.notOfFailure : HINT_TEXTS.ofSolution);
     if (next) this.#shownHints.append(next);
-    else if (!fold.isConnected) this.#shownHints.append(preface, fold);
-    else findClosed()?.setAttribute('open', '');
+    else if (fold.isConnected) findClosed(fold)?.setAttribute('open', '');
+    else this.#shownHints.append(...(fold === folds[0] ? [preface] : []), fold);
     next?.setAttribute('open', '');
-    const isLast = fold.isConnected && !findClosed();
+    const isLast = !folds.some(hasMore);
     this.#hint.textContent = 'Next hint';
     if (isLast && document.activeElement === this.#hint) this.#shownHints.focus();
     this.#hint.hidden = isLast;

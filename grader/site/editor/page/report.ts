@@ -1,5 +1,8 @@
 import { MAX_SHOWN_ERRORS, type SourceError } from '../../../util/source-error.ts';
-import { listInvolvedFunctions } from '../../../engine/parent/explain/involved-functions.ts';
+import {
+  listInvolvedFunctions,
+  type InvolvedFunction,
+} from '../../../engine/parent/explain/involved-functions.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import { HINT_TEXTS } from '../../../formats/text/hint-texts.ts';
 import { rememberFold, type PanelMemory } from '../../../viewer/page/panel-memory.ts';
@@ -77,10 +80,12 @@ function createCodeHint({ grade, failed, runs }: PageResult, act: Act): HTMLElem
     grade.rows.find(({ id }) => id === failed[0]?.scenario) ?? {};
   const functions = failure ? listInvolvedFunctions(failure) : [];
   if (functions.length === 0) return undefined;
-  const links = functions.map(({ name, file, line }) => {
+  const createLink = ({ name, file, line }: InvolvedFunction): Node | string => {
     const text = name || `${file.split('/').at(-1)}:${line}`;
     return createPiece({ text, action: { kind: 'code', path: file, line } }, act);
-  });
+  };
+  const links = functions.map(createLink);
+  const changed = failure?.changedCode?.main;
   const run = createPiece({ text: 'Show the run', action: { kind: 'run', scenario } }, act);
   const advice = ' and select an event. The editor marks the lines that ran, with their values.';
   return html(
@@ -93,6 +98,9 @@ function createCodeHint({ grade, failed, runs }: PageResult, act: Act): HTMLElem
       'This code ran in the failure: ',
       ...links.flatMap((one, i) => [one, i < links.length - 1 ? ', ' : '.']),
     ),
+    ...(changed
+      ? [html('p', {}, 'Recently changed code that ran: ', createLink(changed), '.')]
+      : []),
     ...(failure?.recordings && runs[scenario] ? [html('p', {}, run, advice)] : []),
   );
 }
@@ -184,7 +192,7 @@ export function createLookReport(result: PageResult, page: ReportPage): HTMLElem
   const { guide, place, act } = page;
   const buttons = createFailureButtons(result, guide, act);
   const [first] = result.failed;
-  if (first) guide.setFailureHints(first.step, createFailureHints(result, place, act));
+  if (first) guide.setFailureHints(first, createFailureHints(result, place, act));
   return [
     ...(buttons.length > 0 ? [html('div', { class: 'offers' }, ...buttons)] : []),
     ...createLines(splitReport(result.lines, place), act, first?.scenario),
@@ -224,7 +232,7 @@ export function showGraderError(message: string): void {
 export function showReport(result: PageResult, page: ReportPage, scope: string): string {
   const { guide, place, act } = page;
   const report = find('report');
-  guide.setFailureHints(result.failed[0]?.step ?? '', createFailureHints(result, place, act));
+  guide.setFailureHints(result.failed[0] ?? { step: '' }, createFailureHints(result, place, act));
   // Label a partial score with its scope, so that it isn't mistaken for the whole lab's score.
   const score = result.lines.slice(-1).map((spans) =>
     spans.map((span) => ({

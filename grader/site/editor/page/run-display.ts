@@ -1,3 +1,4 @@
+import { isWhole } from '../../../viewer/run-document.ts';
 import { find } from './elements.ts';
 import { findFaultyLine } from './faulty-line.ts';
 import { isExplained } from './report.ts';
@@ -92,7 +93,12 @@ export class RunDisplay {
       result.grade.rows.some(
         ({ id, verdict }) => id === scenario && (verdict === 'hung' || verdict === 'not-started'),
       );
-    return current.find(({ result }) => scenario in result.runs) ?? current.find(hasNoRun);
+    // A long run is traced in full only if its failure was explained, as it is when graded alone.
+    const hasRun = ({ result }: Graded): boolean =>
+      scenario in result.runs &&
+      (result.failed[0]?.scenario === scenario ||
+        (result.runs[scenario]?.runs.every(isWhole) ?? false));
+    return current.find(hasRun) ?? current.find(hasNoRun);
   }
 
   /** Marks the selected event's lines while a run is open, and otherwise any line that threw. */

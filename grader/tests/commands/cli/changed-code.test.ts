@@ -37,13 +37,22 @@ async function run(command: string, code = 1): Promise<string> {
   return result.out;
 }
 
-test('a report shows the function written since the last pass, with its values', async () => {
+async function readFirstHint(): Promise<string> {
+  for (;;) {
+    const hint = await run('hint', 0);
+    if (hint.includes('Hint 1 of')) return hint;
+  }
+}
+
+test('the first hint shows the function written since the last pass, with its values', async () => {
   course.write(CLIENT, PASSED);
   await run('grade lab1a1', 0);
-  expect(await run('grade lab1a2')).not.toContain('changed code');
+  await run('grade lab1a2');
+  expect(await run('hint', 0)).not.toContain('changed code');
   course.write(CLIENT, ATTEMPT);
   const report = await run('grade lab1a2');
-  expect(report).toMatch(EXCERPT);
+  expect(report).not.toContain('changed code');
+  expect(await readFirstHint()).toMatch(EXCERPT);
   expect(report).toMatch(/npm run replay .*\n +Add -- --code .* npm run hint/);
 });
 
@@ -51,9 +60,21 @@ test("a failing run doesn't become the last pass, even if the old steps pass", a
   await run('grade lab1a1+lab1a2');
   await run('grade lab1a1', 0);
   expect(fs.readdirSync(course.path('.grades/versions/lab1'))).toHaveLength(2);
-  expect(await run('grade lab1a2')).toMatch(EXCERPT);
+  await run('grade lab1a2');
+  expect(await readFirstHint()).toMatch(EXCERPT);
 });
 
-test("an official report doesn't use the saved versions", async () => {
-  expect(await run('grade lab1a2 --salt term')).not.toContain('changed code');
+test('a scenario that tests an earlier step names it, and its hints come first', async () => {
+  const scenario = 'grader/labs/lab1-rpc/scenarios/1a-no-reply.ts';
+  course.change(scenario, "steps: ['A2'],", "steps: ['A2'], earlierStep: 'A1',");
+  expect(await run('grade lab1a2')).toContain('also tests your work from step A1');
+  const hints = [await readFirstHint()];
+  while (!hints.at(-1).includes('That was the last hint')) hints.push(await run('hint', 0));
+  expect(hints[0]).not.toContain('changed code');
+  const steps = hints.flatMap((hint) => /step (\w+): A question/.exec(hint)?.[1] ?? []);
+  expect(steps).toEqual(['A1', 'A2']);
+
+  course.change(scenario, "earlierStep: 'A1'", "earlierStep: 'A3'");
+  const { out } = await course.run(['grade', 'lab1a2']);
+  expect(out).toContain('earlierStep: expected a step before A2');
 });

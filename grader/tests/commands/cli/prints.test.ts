@@ -32,6 +32,7 @@ test('a report has the last prints, and a piped replay has each line once', asyn
     const { out } = await course.run(['replay', SAVED, ...flags]);
     expect(grep(out).map((line) => line.includes('END”'))).toEqual(Array(60).fill(true));
     expect(out.match(/“second line”/g)).toHaveLength(60);
+    expect(out).not.toContain('leaves out');
     expect(out).toMatch(/DEBUG module.*DEBUG start/s);
   }
 
@@ -39,6 +40,16 @@ test('a report has the last prints, and a piped replay has each line once', asyn
   expect(grep(near).at(-1)).toContain('DEBUG 59 ');
   expect(grep(near).length).toBeGreaterThan(15);
   expect(near).not.toMatch(/DEBUG (module|start|0 )/);
+  const [, omitted, total] = /leaves out (\d+) of (\d+) printed lines.*--list/.exec(near);
+  expect(total - omitted).toBe(near.match(/“(DEBUG|second line)/g).length);
+});
+
+test('--code shows a range at the start of a long run', async () => {
+  writeClient(`for (let i = 0; i < 4500; i++) await env.sleep(1);
+    throw new Error('after them');`);
+  const range = ['--from', '100', '--to', '130', '--code'];
+  const { out } = await course.run(['replay', '1a-first-call', '--seed', '1', ...range]);
+  expect(out).toMatch(/Your code ran 3[01] times[^]*At 12\d\.\d+ ms, c1/);
 });
 
 test('a report has the prints of an event that hangs', async () => {

@@ -2,10 +2,11 @@ import type { TaskRunner } from '../../../../engine/parent/pool/host-pool.ts';
 import type { Seed } from '../../../../engine/protocol/messages.ts';
 import type { Program } from '../../../../engine/parent/submission/submission.ts';
 import { recordExecution } from '../../../../engine/parent/explain/record-execution.ts';
+import {
+  MAX_REPLAY_EVENTS,
+  runWithFittingTrace,
+} from '../../../../engine/parent/explain/run-with-fitting-trace.ts';
 import { toRecordedRun, WHOLE_RUN, type RecordedRun } from '../../../../viewer/run-document.ts';
-
-/** Only the last `MAX_EVENTS` events of a long run are sent to the page. */
-const MAX_EVENTS = 20_000;
 
 /** Reruns a passing seed to record its events and the lines of code that ran. */
 export async function recordPassingRun(
@@ -15,14 +16,14 @@ export async function recordPassingRun(
   seed: Seed,
 ): Promise<RecordedRun | undefined> {
   const studentLabs = program.studentLabs.map(({ id }) => id);
-  const settled = await runner.run(program, {
+  const settled = await runWithFittingTrace(runner, program, {
     type: 'run',
     scenario,
     seeds: [seed],
     keepGoing: false,
     rerunRate: 0,
     tracesPasses: true,
-    tailSize: MAX_EVENTS,
+    tailSize: MAX_REPLAY_EVENTS,
     studentLabs,
   });
   const trace = settled.kind === 'result' ? settled.result.passing : undefined;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { timelineLines } from '../../../cli/commands/replay/replay-lines.ts';
-import { runWithFittingTrace } from '../../../practice/debug/run-with-fitting-trace.ts';
+import { drawTimeline } from '../../../../cli/commands/replay/replay-lines.ts';
+import { runWithFittingTrace } from '../../../../engine/parent/explain/run-with-fitting-trace.ts';
 
 test.each([
   ['too-long', 5000, [200_000, 2000], 'result'],
@@ -27,7 +27,7 @@ test("a replay says that its trace is truncated, and doesn't count the events in
   }));
   const render = (eventCount: number): string => {
     const trace = { tail, eventCount, run: { violation: { at: 999 }, stretch: {} } };
-    return timelineLines(trace, {}, {}, 'list', { labels: {} }, { width: 100 }).join('\n');
+    return drawTimeline(trace, {}, {}, 'list', { labels: {} }, { width: 100 }).lines.join('\n');
   };
   expect(render(1000)).toMatch(/^\W+\d+ events/);
   expect(render(5000).match(/.*\d+ events/g)).toEqual([expect.stringContaining('1000 of 5000')]);

@@ -135,7 +135,7 @@ test('a timeline shows the reported faults, even from before its window', () => 
     tail.observe({ ...send, at: id, id, message: `m${id}` });
     tail.observe({ type: 'drop', at: id, id, from: 'c1', to: 'bank', why: 'loss' });
   }
-  const run = { tail: tail.events, faultyMessages: [2] };
+  const run = { tail: tail.finish().tail, faultyMessages: [2] };
   const around = { at: 99, before: 2, after: 0 };
   const lines = runTimelineLines(run, { width: 100, around, completeFrom: 85 }).join('\n');
   expect(lines).toContain('96 ms left out');

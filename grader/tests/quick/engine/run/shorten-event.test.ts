@@ -10,7 +10,7 @@ function keptEvents(message: Plain): TraceEvent[] {
     const to = { node: 'n2', life: 1, from: 'n1', id, copy: 0, delivery: id };
     tail.observe({ at: id, type: 'deliver', ...to, message: frozen });
   }
-  return tail.events;
+  return tail.finish().tail;
 }
 
 const pairs = Array.from({ length: 30_000 }, (_, i) => [`word ${i}`, i]);
@@ -34,7 +34,7 @@ test('a trace keeps a datagram-sized message intact', () => {
 test('a trace keeps its last events, and those that prove a violation', () => {
   const tail = new TraceTail(2, [{ node: 'n1', at: 1, text: 'starts' }]);
   for (let at = 0; at < 9; at++) tail.observe({ type: 'start', node: 'n1', life: at + 1, at });
-  expect(tail.events.map((event) => event.at)).toEqual([1, 7, 8]);
+  expect(tail.finish().tail.map((event) => event.at)).toEqual([1, 7, 8]);
 });
 
 test('a trace keeps the start of a fault that overlaps its last events', () => {
@@ -46,5 +46,5 @@ test('a trace keeps the start of a fault that overlaps its last events', () => {
   observeFault(3, 'over', 'end');
   for (let at = 4; at < 9; at++) tail.observe({ type: 'note', at, text: '' });
   observeFault(9, 'ends late', 'end');
-  expect(tail.events.map((event) => event.at)).toEqual([1, 2, 8, 9]);
+  expect(tail.finish().tail.map((event) => event.at)).toEqual([1, 2, 8, 9]);
 });
