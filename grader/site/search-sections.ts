@@ -20,6 +20,10 @@ const listBoldWords = ({ children }: Token): string[] =>
     all[i - 1]?.type === 'strong_open' ? wordsOf(word) : [],
   );
 
+/** Code spells a two-word term as one, such as `commitIndex` for "commit index". */
+const toIdentifier = (heading: string): string =>
+  /^[a-z]+ [a-z]+$/.test(heading) ? heading.replace(' ', '') : '';
+
 type Section = Omit<SearchSection, 'id' | 'href' | 'page' | 'role'> & { readonly anchor: string };
 
 const HEADINGS = new Set<string | undefined>(['heading_open', 'th_open']);
@@ -38,7 +42,7 @@ export function findSections({ tokens, headings }: MarkdownPage): Section[] {
   return sections.map(({ heading, texts }) => ({
     heading: heading.text,
     anchor: heading.anchor,
-    terms: texts.flatMap(listBoldWords).join(' '),
+    terms: [...texts.flatMap(listBoldWords), toIdentifier(heading.text)].join(' '),
     text: texts.map(wordsOf).join(' '),
   }));
 }

@@ -75,6 +75,6 @@ test('a scenario that tests an earlier step names it, and its hints come first',
   expect(steps).toEqual(['A1', 'A2']);
 
   course.change(scenario, "earlierStep: 'A1'", "earlierStep: 'A3'");
-  const { out } = await course.run(['grade', 'lab1a2']);
+  const { out } = await course.run(['grade', 'lab1a']);
   expect(out).toContain('earlierStep: expected a step before A2');
 });

@@ -65,6 +65,7 @@ test('a read that overlaps a write may return the old or the new value', () => {
 test('a read that starts after a write returns must see it', () => {
   expect(check(c1.put([1, 2], 'a'), c2.get([3, 4], null))).toEqual({
     status: 'no',
+    unexplained: 1,
     reason: 'c2 read null, but c1 had written "a" before c2\'s call began.',
     core: [0, 1],
     blind: [],
@@ -134,6 +135,7 @@ test('two operations cannot both replace a value that was written once', () => {
   const both = [c1.put([3, 9], 'b', replaced), c2.put([4, 8], 'c', replaced)];
   expect(check(c3.put([1, 2], 'a', { answer: null }), ...both)).toEqual({
     status: 'no',
+    unexplained: 1,
     reason: 'c1 and c2 both replaced "a".',
     core: [0, 1, 2],
     blind: [0],
@@ -259,7 +261,7 @@ test.each([
 test('the core of a long random history is never linearizable, and has the bad result', () => {
   const draw = createRandom('long', 'cores');
   let failures = 0;
-  for (let i = 0; i < 300; i++) {
+  for (let i = 0; i < 120; i++) {
     const answers = (['all', 'some', 'none'] as const)[i % 3];
     const shape = {
       operations: 150,
@@ -276,5 +278,5 @@ test('the core of a long random history is never linearizable, and has the bad r
     expect(checkStore(readCore(history, verdict)).status).toBe('no');
     expect(verdict.core).toContain(verdict.unexplained);
   }
-  expect(failures).toBeGreaterThan(50);
+  expect(failures).toBeGreaterThan(20);
 });

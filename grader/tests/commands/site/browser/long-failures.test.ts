@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
 import type { TraceEvent } from '#harness';
+import { MAX_TRACE_EVENTS } from '../../../../engine/run/trace-tail.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { editSource } from '../../../../tools/edit-source.ts';
 import { readRunPage } from '../../../../viewer/file/run-page-file.ts';
@@ -77,7 +78,7 @@ test.each(FAILURES)('$scenario is whole, and has the state of the simulator', as
   const saved = course.path(`.grades/runs/${scenario}.html`);
   const runs = readRunPage(saved).runs.slice(0, 2);
   expect(runs.map(({ events }) => events.length)).toEqual(runs.map((run) => run.eventCount));
-  expect(runs[1].eventCount).toBeGreaterThan(2000);
+  expect(runs[1].eventCount).toBeGreaterThan(4 * MAX_TRACE_EVENTS);
   expect(listRestarts(runs[1].events)).not.toEqual([]);
 
   const profile = await openProfile(browser, { viewport: { width: 1366, height: 768 } });

@@ -26,7 +26,8 @@ test("a replay says that its trace is truncated, and doesn't count the events in
     at,
   }));
   const render = (eventCount: number): string => {
-    const trace = { tail, eventCount, run: { violation: { at: 999 }, stretch: {} } };
+    const completeFrom = eventCount > tail.length ? 1000 : undefined;
+    const trace = { tail, eventCount, completeFrom, run: { violation: { at: 999 }, stretch: {} } };
     return drawTimeline(trace, {}, {}, 'list', { labels: {} }, { width: 100 }).lines.join('\n');
   };
   expect(render(1000)).toMatch(/^\W+\d+ events/);

@@ -88,7 +88,7 @@ test("a flood of prints displaces neither events nor another node's last prints"
   ];
   for (const event of first) tail.observe(event);
   for (let at = 1; at <= 500; at++) tail.observe(createPrint(at));
-  const { events } = tail;
+  const events = tail.finish().tail;
   expect(events.slice(0, 3)).toMatchObject(first);
   expect(events.at(-1)).toEqual(createPrint(500));
   expect(events.length).toBeLessThan(30);

@@ -1,0 +1,54 @@
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { BROWSER_TIMEOUT } from '../../../../tools/vitest/test-timeout.ts';
+import { createSharedFolder } from '../../../support/temp-folder.ts';
+import { openProfile, writeEditorSite } from './editor-site.ts';
+import { useBrowser } from './open-page.ts';
+
+const browser = await useBrowser();
+const folder = createSharedFolder('reading-place-');
+if (typeof browser !== 'string') await writeEditorSite(folder, []);
+
+const poll = (read) => expect.poll(read, { timeout: BROWSER_TIMEOUT });
+const measureTop = async (element): Promise<number> => (await element.boundingBox()).y;
+
+test('Reload and Back keep the place, the predictions and the open folds', async () => {
+  const profile = await openProfile(browser, { reducedMotion: 'reduce' });
+  const tab = await profile.openTab(path.join(folder, '05-exactly-once.html'));
+  await tab.locator('details:has(figure.run), figure.run').first().scrollIntoViewIfNeeded();
+  await tab.waitForSelector('[data-figures=ready]');
+  const choice = tab.locator('figure.live .choices button').first();
+  await choice.click();
+  const fold = tab.locator('#exercises ~ details, #exercises ~ * details').first();
+  await fold.locator('summary').first().click();
+  const heading = tab.locator('#summary');
+  await heading.evaluate((element) => element.scrollIntoView());
+  const top = await measureTop(heading);
+
+  const leaveAndReturn = async (): Promise<void> => {
+    await tab.locator('a[href="glossary.html"]').first().dispatchEvent('click');
+    await tab.waitForURL(/glossary/);
+    await tab.goBack();
+  };
+  for (const comeBack of [leaveAndReturn, () => tab.reload()]) {
+    await comeBack();
+    await poll(async () => Math.abs((await measureTop(heading)) - top)).toBeLessThan(2);
+    expect(await fold.getAttribute('open')).toBe('');
+  }
+  await tab.locator('details:has(figure.run), figure.run').first().scrollIntoViewIfNeeded();
+  expect(await choice.getAttribute('aria-pressed')).toBe('true');
+  expect(tab.errors).toEqual([]);
+});
+
+test('a link to a run on the same page goes there, and Back returns', async () => {
+  const profile = await openProfile(browser, { reducedMotion: 'reduce' });
+  const tab = await profile.openTab(path.join(folder, '19-sharding.html'));
+  const link = tab.getByRole('link', { name: 'npm run play lab5', exact: true }).last();
+  for (let visit = 0; visit < 2; visit++) {
+    await link.click();
+    await poll(() => measureTop(link)).toBeGreaterThan(2000);
+  }
+  await tab.goBack();
+  await poll(async () => Math.abs((await measureTop(link)) - 360)).toBeLessThan(360);
+  expect(tab.errors).toEqual([]);
+});
