@@ -34,7 +34,7 @@ export const entry = {
   description: 'run a submission: its folder, archive or index.ts',
 };
 export const trust = {
-  description: 'with --entry or --base: the program is yours, so run it without the sandbox',
+  description: 'run your own --entry or --base without the sandbox',
 };
 export const base = {
   value: 'WHICH',
