@@ -1,11 +1,6 @@
-import { UsageError } from '../util/usage-error.ts';
-import { buildFigures, type FigureOptions } from './figures/build.ts';
+import { buildFigures, refuse, type FigureOptions } from './figures/build.ts';
 import { describeSourceFailure } from './figures/describe-source-failure.ts';
 import { buildGame } from './game/build.ts';
-
-const refuse = (problem: string): never => {
-  throw new UsageError(problem);
-};
 
 /**
  * Builds the assets for the interactive figures and the game, keyed by path within the site.

@@ -8,8 +8,9 @@ import vm from 'node:vm';
 import { transform, type Plugin } from 'esbuild';
 import { packageFolder, ROOT, solutionEntry } from '../../course/paths.ts';
 import { describePlayEdits, readPlayTexts } from '../../programs/edited-plays.ts';
-import { hasPlayFile, type PlayFile } from '../../programs/plays.ts';
+import type { PlayFile } from '../../programs/plays.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
+import { UsageError } from '../../util/usage-error.ts';
 import { findView } from '../../viewer/file/run-page-file.ts';
 import { treeShakePlugin } from '../../viewer/file/tree-shake-plugin.ts';
 import { bundleEntries } from './bundle-entries.ts';
@@ -17,8 +18,7 @@ import { declarePrograms, listCompletedSteps } from './programs.ts';
 import { findEngine, type FigurePlay } from './run/figure-engine.ts';
 import { recordingFile, writeRecording } from './run/recordings.ts';
 import { NO_CHANGES } from './run/run-changes.ts';
-import { evaluatePlays, useBrowserKit } from './evaluate-plays.ts';
-import { describeSourceFailure } from './describe-source-failure.ts';
+import { evaluatePlays, useBrowserKit, type LoadedPlays } from './evaluate-plays.ts';
 
 export type Figures = {
   readonly js: string;
@@ -33,8 +33,12 @@ const PAGE = 'grader/site/figures/page';
  * Generates a lab's engine script. It's separate because it is large, and recorded runs can be
  * shown without it.
  */
-const writeEngineScript = (lab: Lab, completedSteps: readonly string[]): string => `
-  ${hasPlayFile(lab) ? `import * as play from './labs/${lab.folder}/play.ts'` : 'const play = {}'};
+const writeEngineScript = (
+  lab: Lab,
+  { source }: LoadedPlays,
+  completedSteps: readonly string[],
+): string => `
+  ${source}
   import { kit } from '#kit/${lab.id}';
   import { findProgram } from './${PAGE}/lab-programs.ts';
   import { createEngine } from './grader/site/figures/run/create-engine.ts';
@@ -50,7 +54,7 @@ const writeEngineScript = (lab: Lab, completedSteps: readonly string[]): string 
  */
 function writePageScript(
   lab: Lab,
-  file: PlayFile,
+  file: LoadedPlays,
   recorded: readonly string[],
   own: boolean,
 ): string {
@@ -66,7 +70,7 @@ function writePageScript(
   // JSON.stringify drops each experiment's `measure` function and keeps the other fields.
   const measured = (fs.existsSync(solutionEntry(lab)) && file.experiments) || [];
   const experiments = measured.map((one) => ({ ...one, edits: describeEdits(one.id) }));
-  const facts = JSON.stringify({ id: lab.id, plays, experiments });
+  const facts = JSON.stringify({ id: lab.id, plays, experiments, problem: file.problem });
   return `
     import { view } from './${findView(lab.folder)}';
     import { openFigures } from './${PAGE}/main.ts';
@@ -93,13 +97,13 @@ async function bundleScript(source: string, plugins: Plugin[] = []): Promise<str
   return script;
 }
 
-async function buildEngine(lab: Lab, { plays }: PlayFile, own: boolean): Promise<string> {
+async function buildEngine(lab: Lab, file: LoadedPlays, own: boolean): Promise<string> {
   const source = own
-    ? IMPORT_BUILT_INS + writeEngineScript(lab, listCompletedSteps(lab))
-    : writeEngineScript(lab, []);
+    ? IMPORT_BUILT_INS + writeEngineScript(lab, file, listCompletedSteps(lab))
+    : writeEngineScript(lab, file, []);
   const script = await bundleScript(source, [useBrowserKit]);
   // Programs shadow globals using `with`, so they must stay outside the strict-mode bundle.
-  return `(() => {\n${await declarePrograms(lab, plays, own)}\n(() => {${script}})();\n})();\n`;
+  return `(() => {\n${await declarePrograms(lab, file.plays, own)}\n(() => {${script}})();\n})();\n`;
 }
 
 /** Runs and records each of a lab's plays, using the same engine script that the browser loads. */
@@ -117,8 +121,7 @@ async function recordPlays(
   return recordings;
 }
 
-async function buildLabParts(lab: Lab, own: boolean): Promise<Figures['parts']> {
-  const file = await evaluatePlays(lab);
+async function buildLabParts(lab: Lab, file: LoadedPlays, own: boolean): Promise<Figures['parts']> {
   const engine = await buildEngine(lab, file, own);
   const recordings = own ? new Map<string, string>() : await recordPlays(lab, file, engine);
   const page = writePageScript(lab, file, [...recordings.keys()], own);
@@ -141,22 +144,24 @@ export type FigureOptions = {
   readonly onProblem?: (problem: string) => void;
 };
 
-/** Builds the figures for all notes. With `onProblem`, a lab that fails keeps its text figures. */
+export const refuse = (problem: string): never => {
+  throw new UsageError(problem);
+};
+
+/**
+ * Builds the figures for all notes. A figure that needs a faulty file stays as text.
+ * @throws UsageError for an error in such a file, unless `onProblem` is set
+ */
 export async function buildFigures({
   own = false,
-  onProblem,
+  onProblem = refuse,
 }: FigureOptions = {}): Promise<Figures> {
   const parts = { 'figures-chart.js': await bundleScript(`import './${PAGE}/chart.ts';`) };
   for (const lab of LABS) {
-    const built = await buildLabParts(lab, own).catch(async (error: unknown) => {
-      if (!onProblem) throw error;
-      const problem = `Lab ${lab.id.slice(3)}'s figures can't run. ${describeSourceFailure(error)}`;
-      onProblem(problem);
-      const script = `import { showProblem } from './${PAGE}/show-problem.ts';
-        showProblem('${lab.id}', ${JSON.stringify(problem)});`;
-      return { [`figures-${lab.id}.js`]: await bundleScript(script) };
-    });
-    Object.assign(parts, built);
+    const file = await evaluatePlays(lab);
+    if (file.problem !== undefined)
+      onProblem(`Some of Lab ${lab.id.slice(3)}'s figures can't run. ${file.problem}`);
+    Object.assign(parts, await buildLabParts(lab, file, own));
   }
   return {
     js: await bundleScript(`import './${PAGE}/loader.ts';`),

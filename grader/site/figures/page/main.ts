@@ -12,6 +12,8 @@ type PageLab = ShownLab & {
   readonly plays: readonly FigurePlay[];
   /** Empty if the reference solution isn't available to measure. */
   readonly experiments: readonly FigureExperiment[];
+  /** The error in a student's file that made some plays unavailable. */
+  readonly problem?: string;
 };
 
 /**
@@ -29,6 +31,13 @@ function replaceText(figure: HTMLElement, live: HTMLElement): void {
   unfold(figure);
   figure.firstElementChild?.replaceWith(live);
   figure.classList.add('live');
+}
+
+function showProblem(figure: HTMLElement, problem: string): void {
+  const notice = document.createElement('p');
+  notice.role = 'status';
+  notice.textContent = `This figure can't run. ${problem}`;
+  figure.prepend(notice);
 }
 
 /** Makes a play's figure interactive, and has it follow the links to its run. */
@@ -56,10 +65,11 @@ async function openPlay(lab: ShownLab, play: FigurePlay, figure: HTMLElement): P
 }
 
 export async function openFigures(lab: PageLab): Promise<void> {
+  // A figure that names no play shows the lab's first, which a problem may have left out.
   const isWanted =
     (story: string | undefined) =>
     ({ id }: FigurePlay | FigureExperiment): boolean =>
-      story === undefined || story === id;
+      story === undefined ? lab.problem === undefined : story === id;
   for (const { element, run } of findFigures()) {
     const { lab: id, story } = parseRunName(run);
     if (id !== lab.id) continue;
@@ -69,6 +79,7 @@ export async function openFigures(lab: PageLab): Promise<void> {
     if (play) await openPlay(lab, play, element).catch(reportError);
     else if (experiment)
       replaceText(element, new ExperimentFigure(lab.id, experiment, element.dataset).element);
+    else if (lab.problem !== undefined) showProblem(element, lab.problem);
   }
   document.documentElement.dataset['figures'] = 'ready';
 }

@@ -63,17 +63,19 @@ test("a grade doesn't overwrite a reset that happened while it ran", async () =>
 test.each([
   ['let numbers = ;', 'Unexpected ";"'],
   ['misspelled();', 'ReferenceError'],
-])("`%s` in the worked example costs only Lab 1's figures", async (typo, message) => {
+])('`%s` in the worked example costs only the plays that import it', async (typo, message) => {
   const file = 'labs/lab1-rpc/worked-example.ts';
   const intact = course.read(file);
   course.write(file, `${typo}\n${intact}`);
   const script = `import { createFigureFiles } from './grader/site/figure-files.ts';
     const files = await createFigureFiles({ own: true, onProblem: console.log });
-    console.log(...files.keys());`;
+    console.log(...files.keys());
+    console.log(files.get('assets/figures-lab1.js').match(/id:"[a-z-]+"/g).join(' '));`;
   course.write('figures.mjs', script);
   const { out } = await collectOutput(course.node(['--import', 'tsx', 'figures.mjs']));
   course.write(file, intact);
-  expect(out).toContain(`Lab 1's figures can't run. ${file}:1: ${message}`);
-  expect(out).not.toContain('engine-lab1.js');
-  expect(out).toMatch(/engine-lab3\.js.*break-it\.js/);
+  expect(out).toContain(`Some of Lab 1's figures can't run. ${file}:1: ${message}`);
+  expect(out).toContain('id:"two-generals"');
+  expect(out).not.toContain('id:"hasty"');
+  expect(out).toMatch(/engine-lab1\.js.*engine-lab3\.js.*break-it\.js/);
 });
