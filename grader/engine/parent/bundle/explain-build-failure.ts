@@ -9,6 +9,8 @@ const formatNote = ({ text, location }: Note): string =>
  * name it, and the error's own message leaves them out.
  */
 export function explainBuildFailure(error: unknown): string | undefined {
+  // The TypeScript loader's message for a syntax error has the file and line.
+  if (error instanceof Error && error.name === 'TransformError') return error.message;
   const [first] = (error as Partial<BuildFailure> | undefined)?.errors ?? [];
   if (!first?.notes) return undefined;
   return `esbuild says: ${[first, ...first.notes].map(formatNote).join(' ')}`;

@@ -79,3 +79,14 @@ test.each([
   expect(out).not.toContain('id:"hasty"');
   expect(out).toMatch(/engine-lab1\.js.*engine-lab3\.js.*break-it\.js/);
 });
+
+test("a typo in a given file is located, even if the command can't be bundled", async () => {
+  const files = ['labs/lab1-rpc/worked-example.ts', 'labs/lab7-project/types.ts'];
+  const intact = files.map((file) => course.read(file));
+  for (const file of files) course.write(file, 'let numbers = ;\n');
+  const { code, out } = await course.run(['notes', '--out', 'site']);
+  for (const [i, file] of files.entries()) course.write(file, intact[i]);
+  expect(code).toBe(2);
+  expect(out).toMatch(/\.ts:1:\d+: ERROR: Unexpected ";"/);
+  expect(out).not.toContain('not your fault');
+});
