@@ -235,14 +235,15 @@ describe.for(DATABASES)('on $name', (one) => {
     const { pack } = wire;
     const forge = (value: unknown, address: wire.Address, change: object) => ({
       ...pack(value, address),
-      ...pack({ ...(value as object), ...change }, address, ''),
+      base64: pack({ ...(value as object), ...change }, address).base64,
     });
     // Tamper with the messages, so that each task fails verification in a different way.
     vi.spyOn(wire, 'pack').mockImplementation((value, address) => {
       if (address.kind === 'result') return forge(value, address, { score: 100 });
       const text = (value as ClassTask['job']).files['lab1']?.['client.ts'];
       if (text === '601') return forge(value, address, { lab: 'lab2' });
-      return pack(value, address, { 602: 'theirs', 603: '' }[Number(text)]);
+      if (text === '603') return { base64: pack(value, address).base64 } as never;
+      return pack(value, address, text === '602' ? 'theirs' : undefined);
     });
     const perform = vi.fn<() => JobResult>(() => SEVEN);
     const ends = await runWith([601, 602, 603, 604].map(createTask), perform);
