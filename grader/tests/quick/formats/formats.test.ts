@@ -120,6 +120,14 @@ test('JUnit output is well-formed XML, whatever a program prints', async () => {
   expect(xml).toContain('100% of &lt;b&gt;n1&lt;/b&gt;?]]&gt;&#10;|second line');
 });
 
+test("a JUnit failure's evidence is in the element's text", () => {
+  const failure = { rule: 'one-vote', text: 'n1 voted twice.', lastEvents: ['n1 votes'] };
+  const scenarios = [{ ...sampleReport.scenarios[0], verdict: 'fail' as const, failure }];
+  const xml = write('junit', { ...sampleReport, scenarios });
+  expect(xml).toContain('<failure message="one-vote: n1 voted twice." type=');
+  expect(xml).toContain('>one-vote: n1 voted twice.&#10;The last events:&#10;  n1 votes</failure>');
+});
+
 test('an annotation has its source line, and its text is escaped', () => {
   const lines = write('github').split('\n');
   expect(lines).toHaveLength(3);
