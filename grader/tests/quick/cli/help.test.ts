@@ -6,8 +6,11 @@ import { main } from '../../../cli/main.ts';
 import { ROOT } from '../../../course/paths.ts';
 import { captureOutput } from '../../support/capture-output.ts';
 
-const { scripts } = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as {
+const { scripts, version } = JSON.parse(
+  fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'),
+) as {
   scripts: Record<string, string>;
+  version: string;
 };
 const commands = Object.keys(scripts).filter(
   (name) => scripts[name]?.includes('start.mjs') && name !== 'help',
@@ -30,6 +33,12 @@ test('help without arguments lists every command', async () => {
   const lines = await printed('help');
   for (const name of commands) expect(lines).toContainEqual(expect.stringMatching(`^  ${name} `));
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
+});
+
+test('the installed command takes --help and --version', async () => {
+  expect(await printed('--help')).toEqual(await printed('help'));
+  expect(await printed('--version')).toEqual([version]);
+  expect(await printed('help', '--version')).toEqual([version]);
 });
 
 test.each([
