@@ -36,7 +36,8 @@ const countGrades = (name: string): number =>
 function gradeClass(name: string, ...flags: string[]): Promise<number> {
   vi.spyOn(console, 'log').mockImplementation(() => {});
   vi.spyOn(console, 'error').mockImplementation(() => {});
-  const usual = ['--only', '1a-first-call', '--seeds', '1', '--out', tableOf(name)];
+  const seeds = ['--seeds', '1', '--salt', 'the salt of every table'];
+  const usual = ['--only', '1a-first-call', ...seeds, '--out', tableOf(name)];
   return runCommand('class', [path.join(top, 'submissions'), 'lab1', ...usual, ...flags]);
 }
 
