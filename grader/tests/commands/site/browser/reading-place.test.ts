@@ -9,7 +9,7 @@ const browser = await useBrowser();
 const folder = createSharedFolder('reading-place-');
 if (typeof browser !== 'string') await writeEditorSite(folder, []);
 
-const poll = (read) => expect.poll(read, { timeout: BROWSER_TIMEOUT });
+const WAIT = { timeout: BROWSER_TIMEOUT };
 const measureTop = async (element): Promise<number> => (await element.boundingBox()).y;
 
 test('Reload and Back keep the place, the predictions and the open folds', async () => {
@@ -32,7 +32,9 @@ test('Reload and Back keep the place, the predictions and the open folds', async
   };
   for (const comeBack of [leaveAndReturn, () => tab.reload()]) {
     await comeBack();
-    await poll(async () => Math.abs((await measureTop(heading)) - top)).toBeLessThan(2);
+    await expect
+      .poll(async () => Math.abs((await measureTop(heading)) - top), WAIT)
+      .toBeLessThan(2);
     expect(await fold.getAttribute('open')).toBe('');
   }
   await tab.locator('details:has(figure.run), figure.run').first().scrollIntoViewIfNeeded();
@@ -46,9 +48,9 @@ test('a link to a run on the same page goes there, and Back returns', async () =
   const link = tab.getByRole('link', { name: 'npm run play lab5', exact: true }).last();
   for (let visit = 0; visit < 2; visit++) {
     await link.click();
-    await poll(() => measureTop(link)).toBeGreaterThan(2000);
+    await expect.poll(() => measureTop(link), WAIT).toBeGreaterThan(2000);
   }
   await tab.goBack();
-  await poll(async () => Math.abs((await measureTop(link)) - 360)).toBeLessThan(360);
+  await expect.poll(async () => Math.abs((await measureTop(link)) - 360), WAIT).toBeLessThan(360);
   expect(tab.errors).toEqual([]);
 });
