@@ -3,6 +3,7 @@ import { drawDuration } from '#kit/wide';
 
 export default defineScenario({
   steps: ['C2'],
+  earlierStep: 'C1',
   points: 3,
   title: 'the job continues after all workers have crashed and restarted.',
   note: '09-mapreduce#execute-again',

@@ -7,6 +7,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['C2'],
+  earlierStep: 'C1',
   points: 2,
   title: 'the job continues when an unreachable coordinator comes back.',
   note: '09-mapreduce#execute-again',

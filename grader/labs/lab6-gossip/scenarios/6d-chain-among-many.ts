@@ -12,6 +12,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['D2'],
+  earlierStep: 'A2',
   points: 0,
   title: 'adds cross a chain of five replicas in 30 s, even if the store has up to 20 others.',
   note: '25-gossip#compare-and-repair',
