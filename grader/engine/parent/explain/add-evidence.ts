@@ -3,8 +3,7 @@ import type { GradedScenario } from '../score/score.ts';
 import { ASSERTION } from '../../run/verdict.ts';
 import type { TaskRunner } from '../pool/host-pool.ts';
 import type { Program } from '../submission/submission.ts';
-import type { CodeChanges } from '../evidence/code-changes.ts';
-import { selectChangedCode, selectReportCode } from '../evidence/code-excerpts.ts';
+import { selectReportCode } from '../evidence/code-excerpts.ts';
 import { findEvidenceLines } from '../evidence/evidence.ts';
 import { traceWholeRuns } from './trace-whole-runs.ts';
 import { recordExecution, type RecordingScope } from './record-execution.ts';
@@ -14,16 +13,14 @@ import type { Recording } from '../../protocol/recording.ts';
 export function withEvidence(
   graded: GradedScenario,
   recording: Recording | undefined,
-  changes?: CodeChanges,
 ): GradedScenario {
   const { failure } = graded;
   const violation = failure?.shrunkRun ? failure.shrunkRun.run.violation : failure?.violation;
   if (!failure || !violation || !recording || violation.rule === ASSERTION) return graded;
   const evidenceLines = findEvidenceLines(recording, violation.proof);
   const code = selectReportCode(recording, violation);
-  const changedCode = changes && selectChangedCode(recording, violation, changes);
   const { failedCalls } = recording;
-  return { ...graded, failure: { ...failure, evidenceLines, code, changedCode, failedCalls } };
+  return { ...graded, failure: { ...failure, evidenceLines, code, failedCalls } };
 }
 
 /**
@@ -36,7 +33,6 @@ export async function addEvidence(
   program: Program,
   runner: Pick<TaskRunner, 'run'>,
   scope: Exclude<RecordingScope, 'whole'>,
-  changes?: CodeChanges,
 ): Promise<GradedScenario> {
   const { shrunkRun, trace: original, violation } = graded.failure ?? {};
   if (!original || original.isUntraced) return graded;
@@ -54,7 +50,7 @@ export async function addEvidence(
     recordShrunk(),
     isOriginalShown ? recordExecution(runner, program, rerun, original.run, scope) : undefined,
   ]);
-  const result = withEvidence(graded, shrunkRun ? shrunkRecording : originalRecording, changes);
+  const result = withEvidence(graded, shrunkRun ? shrunkRecording : originalRecording);
   if (scope === 'proof' || !result.failure) return result;
   const recordings = { shrunkRun: shrunkRecording, trace: originalRecording };
   return traceWholeRuns({ ...result, failure: { ...result.failure, recordings } }, program, runner);

@@ -1,4 +1,3 @@
-import type { FindChanges } from '../evidence/code-changes.ts';
 import type { TaskRunner } from '../pool/host-pool.ts';
 import type { UntouchedSteps } from './unstarted-step.ts';
 
@@ -20,8 +19,6 @@ export type Practice = {
   readonly stopsAtHangs?: boolean;
   /** After a failure, also runs the failing step's visible unit tests, which aren't scored. */
   readonly triesOpenTests?: boolean;
-  /** What the student has written since their last pass. */
-  readonly findChanges?: FindChanges | undefined;
   /** The steps that the student may not have started. */
   readonly untouched?: UntouchedSteps | undefined;
 };

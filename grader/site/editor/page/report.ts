@@ -75,7 +75,8 @@ function createFold(
 }
 
 /** Links to the functions that ran in the first failure, and to the run, which has their values. */
-function createCodeHint({ grade, failed, runs }: PageResult, act: Act): HTMLElement | undefined {
+function createCodeHint(result: PageResult, act: Act): HTMLElement | undefined {
+  const { grade, failed, runs, recentChange } = result;
   const { id: scenario = '', failure } =
     grade.rows.find(({ id }) => id === failed[0]?.scenario) ?? {};
   const functions = failure ? listInvolvedFunctions(failure) : [];
@@ -85,7 +86,6 @@ function createCodeHint({ grade, failed, runs }: PageResult, act: Act): HTMLElem
     return createPiece({ text, action: { kind: 'code', path: file, line } }, act);
   };
   const links = functions.map(createLink);
-  const changed = failure?.changedCode?.main;
   const run = createPiece({ text: 'Show the run', action: { kind: 'run', scenario } }, act);
   const advice = ' and select an event. The editor marks the lines that ran, with their values.';
   return html(
@@ -98,8 +98,8 @@ function createCodeHint({ grade, failed, runs }: PageResult, act: Act): HTMLElem
       'This code ran in the failure: ',
       ...links.flatMap((one, i) => [one, i < links.length - 1 ? ', ' : '.']),
     ),
-    ...(changed
-      ? [html('p', {}, 'Recently changed code that ran: ', createLink(changed), '.')]
+    ...(recentChange
+      ? [html('p', {}, 'Recently changed code that ran: ', createLink(recentChange), '.')]
       : []),
     ...(failure?.recordings && runs[scenario] ? [html('p', {}, run, advice)] : []),
   );
