@@ -28,7 +28,10 @@ beforeAll(async () => {
     '1b-ghost': telling('for (;;) await Promise.resolve();'),
     '1b-swarm': telling("story.witness('nobody');"),
   };
-  for (const [id, text] of Object.entries(broken)) course.write(`${SUITE}/${id}.ts`, text);
+  for (const [id, text] of Object.entries(broken)) {
+    const isInPartB = id.startsWith('1b');
+    course.write(`${SUITE}/${id}.ts`, isInPartB ? editSource(text, "['A1']", "['B1']") : text);
+  }
   fs.rmSync(course.path(`${SUITE}/1a-herd.ts`));
   said = await course.run(['grade', 'lab1']);
 });
