@@ -5,6 +5,9 @@
 const CONTROL_CHARS =
   /(?!\n)[\p{Cc}\p{Cs}\p{Default_Ignorable_Code_Point}\u2028\u2029\uFFF9-\uFFFB]/gu;
 
+/** Most strings are like this, and testing for it is much faster than for `CONTROL_CHARS`. */
+const PRINTABLE_ASCII = /^[ -~]*$/;
+
 /** Replaces control characters with `·` for printing. Keeps newlines and our color codes. */
 export const escapeLine = (line: string): string =>
   line
@@ -26,6 +29,7 @@ const MULTILINE_FIELDS: ReadonlySet<string> = new Set(['stack', 'error']);
  */
 export function escapeControlChars<T>(value: T, key = ''): T {
   if (typeof value === 'string') {
+    if (PRINTABLE_ASCII.test(value)) return value;
     const escaped = value.replace(CONTROL_CHARS, '·');
     return (MULTILINE_FIELDS.has(key) ? escaped : escaped.replaceAll('\n', ' ')) as T;
   }
