@@ -67,7 +67,9 @@ export function drawLabel(drawing: Drawing, row: MomentRow, place: number): Shap
   if (layout.lines !== undefined) return drawWrappedLabel(drawing, row, y);
   const { actor, words } = describeRow(run, row, labels);
   const { type = 'note' } = run.moments[row.main]?.event ?? {};
-  const x = actor === '' ? layout.actors : layout.words;
+  // The layout has no room for the name of a hidden node, whose proof events are still shown.
+  const afterActor = layout.actors + (actor.length + 1) * CHARACTER_WIDTH;
+  const x = actor === '' ? layout.actors : Math.max(layout.words, afterActor);
   const room = Math.max(0, Math.floor((layout.width - x) / CHARACTER_WIDTH));
   return [
     ...(actor === '' ? [] : [text(`actor ${type}`, [layout.actors, y], actor)]),
