@@ -54,11 +54,16 @@ export class PlaceKeeper {
     addEventListener('scroll', () => this.#followScroll(), { passive: true });
     for (const type of ['pointerdown', 'keydown'])
       addEventListener(type, () => (this.#held = undefined));
-    // A click may leave the page at once, or open a fold just afterward.
-    addEventListener('click', () => {
-      this.#save();
-      this.#saveSoon();
-    });
+    addEventListener('click', ({ target }) => this.#followClick(target));
+  }
+
+  /** A click may leave the page at once, or open a fold just afterward. */
+  #followClick(target: EventTarget | null): void {
+    const link = target instanceof Element ? target.closest('a') : null;
+    // A link to the current URL keeps its history entry, whose place would undo the jump.
+    if (link?.href === location.href) history.replaceState(null, '');
+    else this.#save();
+    this.#saveSoon();
   }
 
   #findPlace(): Place {
@@ -96,6 +101,8 @@ export class PlaceKeeper {
   #followHistory(): void {
     clearTimeout(this.#timer);
     this.#held = readVisit().place;
+    // This tells a figure not to scroll to the run that the URL names.
+    document.documentElement.toggleAttribute('data-restored', this.#held !== undefined);
     this.#returnToPlace();
   }
 

@@ -53,7 +53,8 @@ async function openPlay(lab: ShownLab, play: FigurePlay, figure: HTMLElement): P
     if (!live) return;
     replaceText(figure, live.element);
     // After Reload or Back, `PlaceKeeper` has the reader's own place.
-    if (changes && history.state === null) figure.scrollIntoView();
+    const isRestored = document.documentElement.hasAttribute('data-restored');
+    if (changes && !isRestored) figure.scrollIntoView();
   };
   addEventListener('hashchange', () => findChanges() && void show().catch(reportError));
   // A link to the current URL doesn't cause a `hashchange`.

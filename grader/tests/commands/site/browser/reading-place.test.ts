@@ -12,10 +12,17 @@ if (typeof browser !== 'string') await writeEditorSite(folder, []);
 const WAIT = { timeout: BROWSER_TIMEOUT };
 const measureTop = async (element): Promise<number> => (await element.boundingBox()).y;
 
+/** Doesn't wait for the element to be stable, since scrolling to it makes the page replace it. */
+const showFirstFigure = (tab): Promise<void> =>
+  tab
+    .locator('details:has(figure.run), figure.run')
+    .first()
+    .evaluate((element) => element.scrollIntoView());
+
 test('Reload and Back keep the place, the predictions and the open folds', async () => {
   const profile = await openProfile(browser, { reducedMotion: 'reduce' });
   const tab = await profile.openTab(path.join(folder, '05-exactly-once.html'));
-  await tab.locator('details:has(figure.run), figure.run').first().scrollIntoViewIfNeeded();
+  await showFirstFigure(tab);
   await tab.waitForSelector('[data-figures=ready]');
   const choice = tab.locator('figure.live .choices button').first();
   await choice.click();
@@ -37,7 +44,7 @@ test('Reload and Back keep the place, the predictions and the open folds', async
       .toBeLessThan(2);
     expect(await fold.getAttribute('open')).toBe('');
   }
-  await tab.locator('details:has(figure.run), figure.run').first().scrollIntoViewIfNeeded();
+  await showFirstFigure(tab);
   expect(await choice.getAttribute('aria-pressed')).toBe('true');
   expect(tab.errors).toEqual([]);
 });
