@@ -49,6 +49,12 @@ function weighName({ heading, terms }: SearchSection, query: string): number {
   return join(terms).includes(typed) ? 2 : 1;
 }
 
+/** A reader who types a whole command wants its reference, however common its words are. */
+function findCommandHref(query: string): string | undefined {
+  const [, name] = /^\s*npm run ([\w-]+)/.exec(query) ?? [];
+  return name && `commands.html#${name}`;
+}
+
 /** Indexes the sections, and returns a function that lists a query's results, best first. */
 export function createSearch(
   sections: readonly SearchSection[],
@@ -99,6 +105,8 @@ export function createSearch(
         MISSING_WORD_WEIGHT ** missing.length;
       return { section, missing, weight, isMatch: (word: string) => terms.includes(stem(word)) };
     });
-    return results.toSorted((a, b) => b.weight - a.weight);
+    const command = findCommandHref(query);
+    const rank = ({ section }: SearchResult): number => Number(section.href === command);
+    return results.toSorted((a, b) => rank(b) - rank(a) || b.weight - a.weight);
   };
 }

@@ -69,6 +69,7 @@ test.each([
   expect(listTopFive(query)[0]).toMatch(place);
 });
 
-test('a command is still found by its name', () => {
-  expect(listTopFive('npm run gradescope').join()).toContain('commands.html');
-});
+test.each(['grade', 'replay', 'hint', 'notes', 'crash-test', 'linearizable', 'gradescope'])(
+  'the first result for "npm run %s" is that command',
+  (name) => expect(listTopFive(`npm run ${name}`)[0]).toBe(`commands.html#${name}`),
+);
