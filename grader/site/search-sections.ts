@@ -21,8 +21,8 @@ const listBoldWords = ({ children }: Token): string[] =>
   );
 
 /** Code spells a two-word term as one, such as `commitIndex` for "commit index". */
-const toIdentifier = (heading: string): string =>
-  /^[a-z]+ [a-z]+$/.test(heading) ? heading.replace(' ', '') : '';
+const listIdentifiers = (heading: string): string[] =>
+  /^[a-z]+ [a-z]+$/.test(heading) ? [heading.replace(' ', '')] : [];
 
 type Section = Omit<SearchSection, 'id' | 'href' | 'page' | 'role'> & { readonly anchor: string };
 
@@ -42,7 +42,7 @@ export function findSections({ tokens, headings }: MarkdownPage): Section[] {
   return sections.map(({ heading, texts }) => ({
     heading: heading.text,
     anchor: heading.anchor,
-    terms: [...texts.flatMap(listBoldWords), toIdentifier(heading.text)].join(' '),
+    terms: [...texts.flatMap(listBoldWords), ...listIdentifiers(heading.text)].join(' '),
     text: texts.map(wordsOf).join(' '),
   }));
 }
