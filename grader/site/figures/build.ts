@@ -102,8 +102,9 @@ async function buildEngine(lab: Lab, file: LoadedPlays, own: boolean): Promise<s
     ? IMPORT_BUILT_INS + writeEngineScript(lab, file, listCompletedSteps(lab))
     : writeEngineScript(lab, file, []);
   const script = await bundleScript(source, [useBrowserKit]);
+  const programs = await declarePrograms(lab, file.plays, own);
   // Programs shadow globals using `with`, so they must stay outside the strict-mode bundle.
-  return `(() => {\n${await declarePrograms(lab, file.plays, own)}\n(() => {${script}})();\n})();\n`;
+  return `(() => {\n${programs}\n(() => {${script}})();\n})();\n`;
 }
 
 /** Runs and records each of a lab's plays, using the same engine script that the browser loads. */

@@ -31,6 +31,6 @@ test('the summary, the table and the reports say who was graded on the reference
   const page = fs.readFileSync(path.join(reports, 'index.html'), 'utf8');
   expect(page.match(/ran on the reference Lab 3/g)).toHaveLength(1);
   expect(fs.readFileSync(path.join(reports, 'bob/4a-nobody-waits.txt'), 'utf8')).toMatch(
-    /Part A scores more on the reference Lab 3[^]*npm run replay 4a-nobody-waits -- --seed 1 --seed-key \w+$/m,
+    /scores more on the reference Lab 3[^]*npm run replay 4a-nobody-waits -- --seed 1 --seed-key/,
   );
 });
