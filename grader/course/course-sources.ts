@@ -18,7 +18,9 @@ export const compressSources = (sources: Sources): Buffer => gzipSync(JSON.strin
  * update can bring back the folder with a few new files, so this looks for the entry file.
  */
 export const hasSolution = (lab: Lab): boolean =>
-  HANDOUT?.hasSolutions !== false && fs.existsSync(solutionEntry(lab));
+  HANDOUT?.hasSolutions !== false &&
+  !HANDOUT?.secretLabs.includes(lab.id) &&
+  fs.existsSync(solutionEntry(lab));
 
 let unpacked: Sources | undefined;
 

@@ -72,6 +72,8 @@ const Manifest = z.strictObject({
   elective: z.boolean().default(false),
   /** Set if a newcomer can begin with this lab: who it suits, and the section to read first. */
   wayIn: z.strictObject({ audience: z.string(), anchor: z.string() }).exactOptional(),
+  /** Lets handouts and sites include the solution of a lab that you have added. */
+  releasesSolution: z.boolean().default(false),
   /** Students design the protocol, so runs of the reference solution aren't comparable. */
   hasOwnProtocol: z.boolean().default(false),
   /** The default seed counts of scripted (`story`) and randomized (`swarm`) scenarios. */

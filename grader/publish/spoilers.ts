@@ -1,5 +1,7 @@
 /** Lists the files that give something away. Handouts and sites both use this list. */
 import { EXAM_ANSWERS } from '../course/install/handout.ts';
+import { hasSecretSolution } from '../labs/added-labs.ts';
+import { LABS, type Lab } from '../labs/index.ts';
 
 /** A `solution` is any of a lab's answers, correct or not. A `test` is a hidden scenario. */
 export type SpoilerKind = 'solution' | 'test' | 'exam';
@@ -33,3 +35,12 @@ export const findSpoiler = (file: string): Spoiler | undefined =>
 
 /** Whether a file contains a lab's answer. */
 export const isSpoiler = (file: string): boolean => findSpoiler(file)?.kind === 'solution';
+
+/** Whether a file contains the answer of one of these labs. */
+export const isSpoilerOf = (labs: readonly Lab[], file: string): boolean =>
+  isSpoiler(file) && labs.some(({ folder }) => `${file}/`.includes(`/${folder}/`));
+
+/** The labs whose solutions stay private, even where the other solutions are published. */
+export const SECRET_LABS: readonly Lab[] = LABS.filter(hasSecretSolution);
+
+export const isSecret = (file: string): boolean => isSpoilerOf(SECRET_LABS, file);

@@ -1,10 +1,13 @@
 /** Removes spoilers from a Markdown page. Handouts and sites both publish the result. */
 import path from 'node:path';
 import { listAllFences, parsePage, type CodeFence } from './markdown.ts';
-import { findSpoiler, isSpoiler, type SpoilerKind } from './spoilers.ts';
+import { findSpoiler, isSecret, isSpoiler, type SpoilerKind } from './spoilers.ts';
 
-/** The kinds of files that a page must not quote, and `answers` if it must not offer any. */
-export type Withheld = SpoilerKind | 'answers';
+/**
+ * The kinds of files that a page must not quote, and `answers` if it must not offer any. A `secret`
+ * is an added lab's solution that hasn't been released.
+ */
+export type Withheld = SpoilerKind | 'secret' | 'answers';
 
 const ANSWERS_PAGE = 'docs/answers.md';
 
@@ -18,6 +21,7 @@ const DEBRIEF_OFFER = /^Read \[the debrief\]\((.+\r?\n)+(\r?\n)?/gm;
 const ORIGIN = /(?:^|\s)(?:file|quotes)=["']?([^"'#\s]+)/;
 /** Matches TypeScript that builds on a solution, as a mutant does. */
 const USES_SOLUTION = /\bsolutions\/lab|\bdefineMutant\(/;
+const SOLUTION_FOLDER = /\bsolutions\/lab[\w-]+/g;
 
 /** Other pages link to this one and its sections, so it's replaced instead of removed. */
 function writeAnswersNotice(page: string): string {
@@ -28,11 +32,13 @@ function writeAnswersNotice(page: string): string {
 }
 
 /** Lists what a code block in the page `file` would give away. */
-function listSpoiledKinds(file: string, { info, content }: CodeFence): SpoilerKind[] {
+function listSpoiledKinds(file: string, { info, content }: CodeFence): Withheld[] {
   const [, written] = ORIGIN.exec(info) ?? [];
   const quoted = path.posix.join('/', written?.replaceAll('\\', '/') ?? '').slice(1);
   const spoiler = findSpoiler(quoted) ?? findSpoiler(`${quoted}/`);
-  const kinds = spoiler ? [spoiler.kind] : [];
+  const kinds: Withheld[] = spoiler ? [spoiler.kind] : [];
+  const imported = /^ts\b/.test(info) ? (content.match(SOLUTION_FOLDER) ?? []) : [];
+  if ([quoted, `${quoted}/`, ...imported].some(isSecret)) kinds.push('secret');
 
   // Whatever a debrief quotes is part of the solution that it explains.
   const isInDebrief = written !== undefined && isSpoiler(file);

@@ -1,7 +1,7 @@
 /** Adds a lab's solution to the workspace when the student passes the lab or asks for it. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { readCourseSources } from '../../course/course-sources.ts';
+import { hasSolution, readCourseSources } from '../../course/course-sources.ts';
 import { HANDOUT } from '../../course/install/handout.ts';
 import { listWrittenNames } from '../../util/list-folder.mjs';
 import { solutionFolder, WORKSPACE } from '../../course/paths.ts';
@@ -55,7 +55,7 @@ function isPassed(lab: Lab): boolean {
  */
 export function revealIfPassed(lab: Lab): void {
   const folder = revealedFolder(lab);
-  if (!HANDOUT?.hasSolutions || fs.existsSync(folder) || !isPassed(lab)) return;
+  if (!HANDOUT || !hasSolution(lab) || fs.existsSync(folder) || !isPassed(lab)) return;
   try {
     revealSolution(lab);
     addNotice(folder, `now contains the reference solution.${pointToDebrief(lab)}`);

@@ -18,6 +18,8 @@ export type Handout = {
   readonly labs: readonly string[];
   /** Whether the source of the reference solutions is included. */
   readonly hasSolutions: boolean;
+  /** The IDs of the added labs whose solutions are left out even so. */
+  readonly secretLabs: readonly string[];
   readonly suites: readonly PackedSuite[];
 };
 

@@ -86,10 +86,11 @@ export async function declarePrograms(
   plays: readonly Play[],
   isOwn: boolean,
 ): Promise<string> {
-  // If the solutions have been removed, only the student's programs are available.
-  const course = fs.existsSync(solutionEntry(lab))
-    ? findCoursePrograms(lab, plays)
-    : new Map<string, string>();
+  // A lab without plays has no figures, and its solution may be private or removed.
+  const course =
+    plays.length > 0 && fs.existsSync(solutionEntry(lab))
+      ? findCoursePrograms(lab, plays)
+      : new Map<string, string>();
   const { code = '' } = await bundleEntries(
     { code: importPrograms(course) },
     { globalName: EXPORTS_VARIABLE, platform: 'neutral', plugins: [useReference] },

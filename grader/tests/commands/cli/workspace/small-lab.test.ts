@@ -139,6 +139,7 @@ test('its handout finds a bug, gives a hint, reveals the solution and builds a s
     'grader/labs/lab8-commit/scenarios/cases.json': '[]',
     [scenario]: `import './cases.json' with { type: 'json' };\n${course.read(scenario)}`,
   });
+  editFile(course, `${TESTS}/lab.ts`, 'parts:', 'releasesSolution: true, $&');
   expect(type(course, 'init', handout.top, '--labs', 'lab8').code).toBe(0);
   const installed = await installHandout(handout);
   handout.write({ [PROGRAM]: editSolution(course, ...ALWAYS_ABORTS) });
