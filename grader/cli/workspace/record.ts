@@ -63,6 +63,10 @@ function parseJson(text: string): unknown {
   }
 }
 
+/** Returns the options in a record's text, or undefined if it isn't a record. */
+export const parseChoices = (text: string): WorkspaceRecord['choices'] | undefined =>
+  WorkspaceRecord.safeParse(parseJson(text)).data?.choices;
+
 /** @returns undefined if the folder is not a workspace @throws UsageError */
 export function readWorkspaceRecord(folder: string): WorkspaceRecord | undefined {
   const file = path.join(folder, RECORD_FILE);

@@ -29,6 +29,10 @@ export function openScratchFolder(root: string): string {
   return folder;
 }
 
+/** Whether a folder is in an update's scratch folder, which has the same name in every release. */
+export const isInScratchFolder = (folder: string): boolean =>
+  /[\\/]\.grades[\\/]update\.\d+$/.test(path.dirname(folder));
+
 /**
  * Backs up each edited file that the update will replace. If the student's version is being kept,
  * saves a copy of the new version instead.

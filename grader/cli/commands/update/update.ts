@@ -13,8 +13,13 @@ import { finishUpdate, PREPARED_FOLDER } from './finish-update.mjs';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { resolveTypedPath } from '../../args/typed-path.ts';
 import { createPrinter } from '../../terminal/printer.ts';
+import {
+  describeChangedChoice,
+  listChangedChoices,
+  type ChangedChoice,
+} from '../../workspace/changed-choices.ts';
 import { readWorkspaceRecord } from '../../workspace/record.ts';
-import type { CommandLine } from '../../declarations/index.ts';
+import type { CommandLine, Flags } from '../../declarations/index.ts';
 import { compareClone } from './compare-commits.ts';
 import { compareWorkspace } from './compare-workspaces.ts';
 import {
@@ -27,7 +32,6 @@ import {
   START_FILE,
   type CourseUpdate,
 } from './course-update.ts';
-import { describeChoices } from './describe-choices.ts';
 import { fetchCourse } from './fetch-course.ts';
 import { planUpdate, type UpdateStep } from './plan-update.ts';
 import { saveCopies, openScratchFolder, prepareUpdate } from './prepare-update.ts';
@@ -118,17 +122,31 @@ function describeDestination(root: string, { commit }: CourseUpdate): string[] {
   return [`The updated folder is ${root}`, ...(needsCommit ? ['Commit the changes there.'] : [])];
 }
 
-async function updateFolder(root: string, source: string | undefined, mayOverwrite: boolean) {
+/** Stops a release from undoing an instructor's earlier choice by accident. @throws UsageError */
+function assertAskedFor(changes: readonly ChangedChoice[], flags: Flags<'update'>): void {
+  const lines = changes
+    .filter(({ allowedBy }) => !allowedBy || !flags[allowedBy])
+    .flatMap((change) => [
+      describeChangedChoice(change),
+      ...(change.allowedBy ? [`  If you intend it, give update --${change.allowedBy}.`] : []),
+    ]);
+  if (lines.length > 0) throw updateError(lines.join('\n'));
+}
+
+async function updateFolder(root: string, source: string | undefined, flags: Flags<'update'>) {
   const scratch = openScratchFolder(root);
   try {
     const update = await compareWithSource(root, source, scratch);
-    const before = readWorkspaceRecord(root);
-    const lines = prepare(root, scratch, update, mayOverwrite);
+    const before = readWorkspaceRecord(root)?.choices;
+    const changes = before && update.choices ? listChangedChoices(before, update.choices) : [];
+    // A student's own update takes whatever the instructor has chosen.
+    if (flags.into !== undefined) assertAskedFor(changes, flags);
+    const lines = prepare(root, scratch, update, flags.overwrite ?? false);
     if (lines)
       return [
         ...lines,
         ...finish(root),
-        ...describeChoices(root, before),
+        ...changes.map(({ effect }) => `This release ${effect}.`),
         ...describeDestination(root, update),
       ];
     return [`${update.source} has nothing newer.`, ...hintAtOwnRepository(update.source)];
@@ -151,7 +169,7 @@ export async function updateCommand({ words, flags }: CommandLine<'update'>): Pr
     ROOT === root || isInside(ROOT, path.join(root, 'node_modules')) ? undefined : ROOT;
   try {
     const source = arg === undefined ? fallback : resolveSource(arg, root);
-    print(...(await updateFolder(root, source, flags.overwrite ?? false)));
+    print(...(await updateFolder(root, source, flags)));
     return 0;
   } catch (error) {
     const { syscall, path: file = root } = error as NodeJS.ErrnoException;

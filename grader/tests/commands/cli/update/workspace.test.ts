@@ -69,16 +69,41 @@ test.each<[string, (handout: Folder) => string | Promise<string>]>([
   expect((await student.update(source)).out).toMatch(/has nothing newer\.$/);
 });
 
-test('names a changed assignment, a suite that is gone, and solutions that are new', async () => {
-  const page = 'labs/lab1-rpc/README.md';
-  const handout = await createHandout('1.1.0', { [page]: 'Due on the 7th.' });
+const PAGE = 'labs/lab1-rpc/README.md';
+
+async function createRelease(page: string, choices: object): Promise<Folder> {
+  const handout = await createHandout('1.1.0', { [PAGE]: page });
   const record = JSON.parse(handout.read(RECORD_FILE));
-  const choices = { suites: ['points'], hasSolutions: false };
-  handout.write({ [RECORD_FILE]: JSON.stringify({ ...record, choices }) });
-  const next = await createHandout('1.1.0', { [page]: 'Due on the 14th.' });
-  const { out } = await handout.update(next.top);
-  expect(out).toContain(`Changed assignment: ${page}`);
-  expect(out).toMatch(/The suite points no longer applies.*\nThe solutions are now included/);
+  const changed = { ...record, choices: { ...record.choices, ...choices } };
+  return handout.write({ [RECORD_FILE]: JSON.stringify(changed) });
+}
+
+test('a release adds the solutions or drops a suite only if asked to', async () => {
+  const handout = await createRelease('Due Monday.', { suites: ['points'], hasSolutions: false });
+  const next = await createRelease('Due Friday.', {});
+  const before = handout.readAll();
+  for (const [flags, pattern] of [
+    [[], /drops the suite points[^]*--drop-suites[^]*adds the solutions[^]*--add-solutions/],
+    [['--add-solutions'], /drops the suite points/],
+    [['--drop-suites'], /adds the solutions/],
+  ]) {
+    const refused = await handout.update(next.top, ...flags);
+    expect(refused).toEqual({ code: 2, out: expect.stringMatching(pattern) });
+    expect(handout.readAll()).toEqual(before);
+  }
+
+  const { code, out } = await handout.update(next.top, '--add-solutions', '--drop-suites');
+  expect(out).toContain(`Changed assignment: ${PAGE}`);
+  expect(out).toContain('This release drops the suite points.\nThis release adds the solutions.');
+  expect([code, handout.read(PAGE)]).toEqual([0, 'Due Friday.']);
+});
+
+test("a release that omits --labs doesn't add every lab", async () => {
+  const handout = await createRelease('Due Monday.', { labs: ['lab1'] });
+  const { code, out } = await handout.update((await createRelease('Due Friday.', {})).top);
+  expect([code, out]).toEqual([2, expect.stringContaining('give init --labs lab1, followed by')]);
+  const next = await createRelease('Due Friday.', { labs: ['lab1', 'lab3'], hasSolutions: false });
+  expect((await handout.update(next.top)).code).toBe(0);
 });
 
 test('merges an update into a clone of a handout, even one with extra pages', async () => {

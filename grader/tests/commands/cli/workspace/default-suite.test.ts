@@ -93,11 +93,15 @@ test('grade, replay, hint and progress use the suite', async () => {
     'exam/scenarios/large.ts': editSource(deposit('A1', 777_777), 'points: 10', 'points: 19'),
   });
   const next = await init(desk.path('exam'));
-  const { out } = await student.commit().update(next.top);
+  const { out } = await student.commit().update(next.top, '--drop-suites');
   expect(out).toContain('The updated folder is FOLDER\nCommit the changes there.');
   expect(run('progress').out).toContain(warning);
   student.write({ '.grades/tests.txt': undefined }); // Earlier releases didn't write this file.
   expect(run('progress').out).toContain(warning);
   run('grade lab1a');
   expect(run('progress').out).not.toContain(warning);
+
+  // A student's own update takes whatever the instructor has chosen.
+  const plain = await init();
+  expect(type(student, 'update', plain.top)).toEqual(ending(0, /drops the suite exam/));
 });
