@@ -2,7 +2,7 @@
 import type { LinkDials, TraceEvent } from '#harness';
 import type { RunOutcome } from './lab-kit.ts';
 import type { PlayFocus } from './play-focus.ts';
-import { applyCustomDefaults, type Scenario, type ScenarioOf } from './scenario.ts';
+import { applyPracticeDefaults, type Scenario, type ScenarioOf } from './scenario.ts';
 import type { Story } from './story.ts';
 
 /** A demo run. The student answers `question` to predict the outcome, and then watches the run. */
@@ -80,7 +80,7 @@ function createScenario<S extends Story>(source: ScenarioSource<S>): Scenario {
     shape: 'story', // Scripted, not randomized.
     witnesses: {}, // No coverage conditions.
     extraRules,
-    ...applyCustomDefaults({}),
+    ...applyPracticeDefaults({}),
     ignoredRules,
     network: quietNetwork,
     run,

@@ -49,13 +49,12 @@ export type Scenario = {
   readonly checksEfficiency?: boolean;
   /**
    * Whether to run the lab's final check after `run`. The check ends all faults, then verifies that
-   * the system responds and hasn't lost data. It's off by default in custom scenarios. Built-in
-   * scenarios have it on, and can opt out with `{ skip: 'the reason' }`.
+   * the system responds and hasn't lost data. On by default, except in a student's own test.
    */
   readonly finalCheck?: boolean | { readonly skip: string };
   /**
-   * Whether to vary unspecified settings, such as the group size, from seed to seed. Off by
-   * default, except in built-in scenarios.
+   * Whether to vary unspecified settings, such as the group size, from seed to seed. On by
+   * default, except in a student's own test.
    */
   readonly variesSetup?: boolean;
   /** IDs of rules that don't apply to this scenario. Give the reason in a comment. */
@@ -86,16 +85,18 @@ export function completeScenario<T extends Partial<Scenario>>(
   return { ...scenario, note, shape, witnesses };
 }
 
-/** Fills in the options whose defaults differ between built-in scenarios and all others. */
+type Options = Pick<Scenario, 'checksEfficiency' | 'finalCheck' | 'variesSetup'>;
+
+/** Fills in the options of a scenario in a suite or an added lab. */
 export const applyCustomDefaults = ({
   checksEfficiency = true,
-  finalCheck = false,
-  variesSetup = false,
-}: Partial<Scenario>): Pick<Scenario, 'checksEfficiency' | 'finalCheck' | 'variesSetup'> => ({
-  checksEfficiency,
-  finalCheck,
-  variesSetup,
-});
+  finalCheck = true,
+  variesSetup = true,
+}: Options): Options => ({ checksEfficiency, finalCheck, variesSetup });
+
+/** Fills in the options of a student's own test or a play, which runs exactly as it is written. */
+export const applyPracticeDefaults = (options: Options): Options =>
+  applyCustomDefaults({ finalCheck: false, variesSetup: false, ...options });
 
 export const hasFinalCheck = ({ finalCheck = true }: Pick<Scenario, 'finalCheck'>): boolean =>
   finalCheck === true;

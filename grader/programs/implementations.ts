@@ -6,7 +6,6 @@ import type { MutantDeclaration } from '../kit/mutant.ts';
 import { unpackLastAnswer } from './answers/last-answer.ts';
 import { listWrittenNames } from '../util/list-folder.mjs';
 import { gradingFolder, mutantFolder, solutionEntry } from '../course/paths.ts';
-import { readRoles, type Role } from './roles.ts';
 
 /** A gradable program that ships with the course: a solution, or a modified copy of one. */
 export type Implementation = { readonly name: string; readonly entry: string };
@@ -18,9 +17,6 @@ export type CorrectProgram = Implementation & {
   readonly unclaimed?: readonly string[];
   /** Whether students learn from the program, so that it must pass the unscored scenarios too. */
   readonly isModel?: boolean;
-  /** Whether `suite check` only warns if a suite rejects the program. */
-  readonly isAdvisory?: boolean;
-  readonly role?: Role | undefined;
 };
 
 const listFolder = (folder: string): string[] =>
@@ -46,22 +42,11 @@ function readAlternate(lab: Lab, folder: string): CorrectProgram {
   return { name: path.basename(folder), entry: path.join(folder, 'index.ts'), unclaimed, targets };
 }
 
-/** Marks the programs that `roles.json` in the folder `root` declares. */
-function addRoles(programs: readonly CorrectProgram[], root: string): CorrectProgram[] {
-  const names = programs.map(({ name }) => name);
-  const roles = readRoles(root, names);
-  return programs.map((program) =>
-    roles.has(program.name)
-      ? { ...program, isAdvisory: true, role: roles.get(program.name) }
-      : program,
-  );
-}
-
 /** Returns the program after the last worked answer, which does what the hints say. */
 function findHintsProgram(lab: Lab): CorrectProgram[] {
   const entry = unpackLastAnswer(lab);
   if (entry === undefined) return [];
-  return [{ name: 'hints', entry, targets: [{ lab }], isModel: true, isAdvisory: true }];
+  return [{ name: 'hints', entry, targets: [{ lab }], isModel: true }];
 }
 
 /** Lists the alternative solutions. If one fails a step it implements, the grader is wrong. */
@@ -70,7 +55,7 @@ export function listAlternates(
   root = path.join(gradingFolder(lab), 'alternates'),
 ): CorrectProgram[] {
   const written = listSubfolders(root).map((name) => readAlternate(lab, path.join(root, name)));
-  const all = [...addRoles(written, root), ...findHintsProgram(lab)];
+  const all = [...written, ...findHintsProgram(lab)];
   return all.toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
@@ -97,14 +82,13 @@ export function variants(
   lab: Lab,
   root = path.join(gradingFolder(lab), 'variants'),
 ): CorrectProgram[] {
-  const programs = listSubfolders(root).flatMap((folder) =>
+  return listSubfolders(root).flatMap((folder) =>
     listFolder(path.join(root, folder)).map((file) => ({
       name: `${folder}/${file.replace(/\.ts$/, '')}`,
       entry: path.join(root, folder, file),
       targets: variantTargets(lab, folder),
     })),
   );
-  return addRoles(programs, root);
 }
 
 /** A solution with one deliberate bug. `declaration` says how it's expected to fail. */

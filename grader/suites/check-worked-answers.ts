@@ -11,8 +11,9 @@ import type { CustomSuite } from './load-suite.ts';
 function describeRejection(folder: string, { id }: Answer, row: GradedScenario): string {
   const [step] = row.steps;
   return [
-    `${row.id} rejects the worked answer for ${id} (${brokenRule(row)}), so it may fail students ` +
-      `who have finished step ${step}. If it needs a later step, put that one first in steps.`,
+    `${row.id} rejects the worked answer for ${id} (${brokenRule(row)}), so it would fail ` +
+      `students who have finished step ${step}. ` +
+      'If it needs a later step, put that one first in steps.',
     ...explainFailure(folder, row),
   ].join('\n');
 }
@@ -44,7 +45,7 @@ async function checkAnswer(
 
 /**
  * Runs each of these scenarios on the worked answer for its first step, if the course has one.
- * @returns a warning for each failure
+ * @returns an error message for each failure
  */
 export async function checkWorkedAnswers(
   suite: CustomSuite,
@@ -53,12 +54,12 @@ export async function checkWorkedAnswers(
 ): Promise<string[]> {
   // A suite with its own reference solutions has changed the assignment.
   if (suite.manifest.references.length > 0) return [];
-  const warnings: string[] = [];
+  const errors: string[] = [];
   for (const answer of readAnswers(suite.baseLab)) {
     const only = suite.entries
       .filter(({ id, scenario }) => ids.includes(id) && answer.steps.includes(scenario.steps[0]))
       .map(({ id }) => id);
-    if (only.length > 0) warnings.push(...(await checkAnswer(suite, answer, only, pool)));
+    if (only.length > 0) errors.push(...(await checkAnswer(suite, answer, only, pool)));
   }
-  return warnings;
+  return errors;
 }

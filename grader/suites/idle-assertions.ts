@@ -2,12 +2,16 @@
 import { finishGrade, grade } from '../engine/parent/grade.ts';
 import type { TaskRunner } from '../engine/parent/pool/host-pool.ts';
 import type { ScenarioResult, Sighting } from '../engine/protocol/messages.ts';
+import { groupBy } from '../util/group-by.ts';
 import { instrumentAssertions, type AssertionSite } from './instrument-assertions.ts';
 import { createSuiteWorkers, type CustomSuite } from './load-suite.ts';
 import { formatPlace } from './read-modules.ts';
 import { rewriteSuite } from './rewrite-suite.ts';
 import { readSuiteFiles } from './suite-files.ts';
-import { locateInFile } from './suite-warnings.ts';
+import { locateInFile } from './declared-mistakes.ts';
+
+/** An assertion that never ran is only a warning, since it may be meant for buggy programs. */
+type Findings = { readonly errors: string[]; readonly warnings: string[] };
 
 type ScenarioSighting = Sighting & { readonly scenario: string };
 
@@ -25,19 +29,21 @@ const recordSightings = (workers: TaskRunner, seen: ScenarioSighting[]): TaskRun
 const hasNeverRun = ({ id, kind }: AssertionSite, seen: readonly Sighting[]): boolean =>
   kind === 'assertion' && !seen.some(({ place }) => place === id);
 
-function describeSite(site: AssertionSite, seen: readonly ScenarioSighting[]): string | undefined {
+const NEVER_RAN =
+  'this assertion never ran. Is an await missing, or is its callback or branch never reached?';
+
+/** Says which `await` or matcher an assertion lacks, if any. */
+function describeMistake(
+  site: AssertionSite,
+  seen: readonly ScenarioSighting[],
+): string | undefined {
   if (site.kind === 'no-matcher')
     return 'this expect never calls a matcher, so it checks nothing. Add one, such as .toBe(true).';
-  if (hasNeverRun(site, seen))
-    return (
-      'this assertion never ran. Is an await missing, ' +
-      'or is its callback or branch never reached?'
-    );
   const mistake = seen.find(({ kind, place }) => place === site.id && kind !== 'asserted');
   if (mistake?.kind !== 'unfinished')
     return mistake && 'this assertion checks a promise instead of its result. Add await.';
   return (
-    `${mistake.scenario} ended before this call finished, so an assertion never ran. ` +
+    `${mistake.scenario} ended before this call finished, so an assertion may never run. ` +
     'Add await, or void if the call is background work.'
   );
 }
@@ -65,12 +71,12 @@ export async function findIdleAssertions(
   suite: CustomSuite,
   programs: readonly string[],
   only: readonly string[],
-): Promise<string[]> {
+): Promise<Findings> {
   const { folder, lab } = suite;
   const checked = { ...suite, entries: suite.entries.filter(({ id }) => only.includes(id)) };
   const files = only.length === 0 ? [] : await instrumentAssertions(await readSuiteFiles(checked));
   const sites = files.flatMap((file) => file.sites);
-  if (sites.length === 0) return [];
+  if (sites.length === 0) return { errors: [], warnings: [] };
   const codeByFile = new Map(files.map(({ file, code }) => [file, code]));
   const plugin = rewriteSuite(
     'probe-assertions',
@@ -88,10 +94,13 @@ export async function findIdleAssertions(
   } finally {
     workers.end();
   }
-  const byLine = new Map<string, string>();
-  for (const site of sites) {
-    const [place, text] = [`${site.file}:${site.line}`, describeSite(site, seen)];
-    if (text && !byLine.has(place)) byLine.set(place, `${place}: ${text}`);
+  const findings: Findings = { errors: [], warnings: [] };
+  for (const [place, onLine] of groupBy(sites, ({ file, line }) => `${file}:${line}`)) {
+    const mistake = onLine.map((site) => describeMistake(site, seen)).find(Boolean);
+    if (mistake) findings.errors.push(`${place}: ${mistake}`);
+    else if (onLine.some((site) => hasNeverRun(site, seen)))
+      findings.warnings.push(`${place}: ${NEVER_RAN}`);
   }
-  return [...byLine.values(), ...warnAboutExploring(checked, seen)];
+  findings.warnings.push(...warnAboutExploring(checked, seen));
+  return findings;
 }

@@ -13,7 +13,7 @@ import {
 import { findSourceLine } from './find-source-line.ts';
 import type { CustomSuite } from './custom-suite.ts';
 import { listOutsideInputs } from './outside-inputs.ts';
-import { findReferenceEntry } from './references.ts';
+import { chooseReference, findMissingReferences } from './references.ts';
 import { rewriteSuite } from './rewrite-suite.ts';
 import { runSeed } from './run-seed.ts';
 import { StateDetector } from './state-detector.ts';
@@ -255,8 +255,8 @@ export class SuiteAuditor {
   }
 
   async #readReference(): Promise<Submission | undefined> {
-    const entry = findReferenceEntry(this.#suite);
-    const read = entry === undefined ? undefined : await readSubmission(this.#suite.lab, entry);
+    if (findMissingReferences(this.#suite).length > 0) return undefined;
+    const read = await readSubmission(this.#suite.lab, chooseReference(this.#suite));
     return read instanceof BundleError ? undefined : read;
   }
 

@@ -7,6 +7,7 @@ import { displayPath } from '../course/paths.ts';
 import { findSourceLine } from './find-source-line.ts';
 import { visibilityOf } from '../engine/parent/score/hide-scenarios.ts';
 import type { CustomSuite } from './custom-suite.ts';
+import { listUncheckedRules } from './declared-mistakes.ts';
 import { formatPlace } from './read-modules.ts';
 
 /**
@@ -59,19 +60,6 @@ export function describeSuiteFailure(
   if (message.startsWith('scenarios/') || message.startsWith('lab.ts')) return message;
   const place = source ? formatPlace(folder, source.file, source.line) : `scenarios/${id}.ts`;
   return `${place}: ${message}`;
-}
-
-/** Warns about rules that are never checked, which would otherwise appear to hold. */
-function listUncheckedRules({ customRules, lab }: CustomSuite): string[] {
-  const steps = lab.parts.flatMap((part) => [part.id, ...part.steps.map(({ id }) => id)]);
-  const monitored = customRules?.monitors.flatMap((monitor) => monitor.rules) ?? [];
-  const declared = customRules?.rules ?? [];
-  return declared.flatMap(({ id, from }) => {
-    if (!monitored.includes(id)) return [`No monitor lists the rule ${id}, so it is not checked.`];
-    return steps.includes(from)
-      ? []
-      : [`The rule ${id} may not be checked: its from must be a step, such as '${steps[1]}'.`];
-  });
 }
 
 /** Lists the warnings from the suite's own scenarios. Its author can't fix a built-in one. */

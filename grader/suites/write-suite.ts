@@ -84,20 +84,12 @@ const readFolder = (folder: string): SuiteFile[] =>
     .toSorted()
     .map((name) => [toPosixPath(name), rewriteImports(path.join(folder, name))]);
 
-/** Enables options in a copied scenario that are on by default only for built-in scenarios. */
-function addBuiltInOptions(source: string): string {
-  const missing = ['finalCheck', 'variesSetup'].filter((name) => !source.includes(`${name}:`));
-  return source.replace(/(\s+)points: \d+/, (points, space: string) =>
-    [points, ...missing.map((name) => `${space}${name}: true`)].join(','),
-  );
-}
-
 /** Returns the lab's example scenario, any starter files, and a mutant that fails the scenario. */
 function listExampleFiles(lab: Lab): SuiteFile[] {
   const { scenario, mutant, start: starterDir } = lab.example;
   const file = path.join(suiteFolder(lab), `${scenario}.ts`);
   const files: SuiteFile[] = [
-    [`scenarios/${scenario}.ts`, rewriteImports(file, addBuiltInOptions(readCourseSource(file)))],
+    [`scenarios/${scenario}.ts`, rewriteImports(file, readCourseSource(file))],
     ...(starterDir === undefined ? [] : readFolder(path.join(gradingFolder(lab), starterDir))),
   ];
   // A student copy has no readable solution, and a mutant (a buggy solution) would reveal it.

@@ -4,8 +4,6 @@ export type Problem = {
   readonly file: string;
   readonly line?: number;
   readonly text: string;
-  /** A warning is printed, but doesn't fail the check. */
-  readonly isWarning?: true;
 };
 
 export type Check = {

@@ -9,18 +9,23 @@ import { loadSuite, type CustomSuite } from '../../suites/load-suite.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { didYouMean } from '../args/did-you-mean.ts';
 import { resolveTypedPath } from '../args/typed-path.ts';
-import { describePackedSuite, isPacked, nameSuite } from '../workspace/pack-suite.ts';
+import { describePackedSuite, nameSuite } from '../workspace/pack-suite.ts';
 import {
   planWorkspace,
+  recordChoices,
   type WorkspaceChoices,
   type WorkspaceReport,
 } from '../workspace/plan-workspace.ts';
-import { RECORD_FILE } from '../workspace/record.ts';
+import { describeChangedChoice, listChangedChoices } from '../workspace/changed-choices.ts';
+import { parseChoices, RECORD_FILE } from '../workspace/record.ts';
 import { formatSuiteCommand } from '../workspace/suite-command.ts';
 import type { CommandLine } from '../declarations/index.ts';
 import { listWrittenNames } from '../../util/list-folder.mjs';
 import { finishWorkspace, isUnfinished, writeWorkspace } from '../workspace/write-workspace.ts';
-import { precheckSuite } from '../../suites/precheck-suite.ts';
+import { assertFallbacks } from '../../class/grading/assert-fallbacks.ts';
+import { precheck } from '../../suites/precheck.ts';
+import { isInScratchFolder } from './update/prepare-update.ts';
+import { Repository } from './update/repository.ts';
 
 /** @throws UsageError */
 function chooseLabs(typed: readonly string[]): Lab[] {
@@ -81,6 +86,21 @@ function assertFreeFolder(folder: string, typed: string): void {
     throw new UsageError(`${typed} is not empty. Choose a new or empty folder.`);
 }
 
+/** If the folder is an emptied handout, git still has its options. @throws UsageError */
+function assertSameChoices(folder: string, typed: string, choices: WorkspaceChoices): void {
+  const committed = Repository.find(folder)?.tryRun(['show', `HEAD:${RECORD_FILE}`]);
+  const before = parseChoices(committed ?? '');
+  const changes = before ? listChangedChoices(before, recordChoices(choices)) : [];
+  if (changes.length === 0) return;
+  throw new UsageError(
+    [
+      `The last commit in ${typed} is a handout with other options, so nothing was written.`,
+      ...changes.map(describeChangedChoice),
+      'To change its options, restore its files, and release with npm run update -- --into.',
+    ].join('\n'),
+  );
+}
+
 /** @throws UsageError */
 function tryWriting<T>(typed: string, write: () => T): T {
   try {
@@ -126,12 +146,14 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
     suites: await loadSuites(flags.suites ?? [], labs),
     hasSolutions: !flags['no-solutions'],
   };
+  assertSameChoices(folder, typed, choices);
+  // A student's `update` runs this command too, and an instructor's mistake must not make it fail.
+  if (!isInScratchFolder(folder)) {
+    for (const lab of labs) assertFallbacks(lab);
+    for (const line of await precheck([...labs, ...choices.suites])) console.log(line);
+  }
   let report: WorkspaceReport = { included: [], warnings: [] };
   const files = await planWorkspace(choices, (lines) => (report = lines));
-  // Skip suites that are already packed. We only get packed suites when a student runs `update`,
-  // and an instructor's mistake must not make the update fail.
-  for (const suite of choices.suites.filter((one) => !isPacked(one)))
-    for (const line of await precheckSuite(suite)) console.log(line);
   tryWriting(typed, () => writeWorkspace(folder, files));
   const lines = [
     `${typed} is a workspace with ${labs.map(({ id }) => id).join(', ')}: ${files.size} files.`,

@@ -58,6 +58,7 @@ const datagramFields = {
   kind: z.string().exactOptional(),
   method: z.string().exactOptional(),
   number: count.exactOptional(),
+  optional: z.boolean().exactOptional(),
 } satisfies FieldSchemas<Omit<DatagramFilter, 'where' | 'skip' | 'times'>>;
 
 const BlockedDatagrams = z.object({

@@ -10,8 +10,12 @@ const formatVerdict = ({ problem, rejected }: ScenarioCheck): string => {
   return rejected.length === 0 ? 'all pass' : `rejects ${rejected.length}`;
 };
 
+const markLines = (mark: string, text: string): string[] =>
+  text.split('\n').map((line, i) => `${i === 0 ? mark : ' '} ${line}`);
+
 /** Lists the problems to fix, most serious first. */
-function findingsOf({ scenarios, survivors, mismatches, warnings }: SuiteCheck): string[] {
+function findingsOf(check: SuiteCheck): string[] {
+  const { scenarios, survivors, mismatches, errors, warnings } = check;
   const refusals = scenarios.flatMap(({ id, rejected: [first, ...others], details }) => {
     if (!first) return [];
     const more = others.length > 0 ? `, and ${others.length} more` : '';
@@ -25,14 +29,14 @@ function findingsOf({ scenarios, survivors, mismatches, warnings }: SuiteCheck):
   return [
     ...problems,
     ...refusals,
+    ...errors.flatMap((text) => markLines('✗', text)),
     ...alive,
-    ...[...mismatches, ...warnings].flatMap((text) =>
-      text.split('\n').map((line, i) => `${i === 0 ? '!' : ' '} ${line}`),
-    ),
+    ...[...mismatches, ...warnings].flatMap((text) => markLines('!', text)),
   ];
 }
 
-export const isSound = ({ scenarios }: SuiteCheck): boolean =>
+export const isSound = ({ scenarios, errors }: SuiteCheck): boolean =>
+  errors.length === 0 &&
   scenarios.every(({ problem, rejected }) => problem === undefined && rejected.length === 0);
 
 export function suiteCheckLines(check: SuiteCheck, entries: readonly SuiteEntry[]): string[] {

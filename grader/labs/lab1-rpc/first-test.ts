@@ -5,8 +5,6 @@ export default defineScenario({
   title: 'a deposit takes effect once, even if its reply is lost.',
   steps: ['B4'],
   points: 5,
-  finalCheck: true,
-  variesSetup: true,
   async run(story) {
     story.addBank();
     story.addClients(['c1']);

@@ -5,8 +5,6 @@ export default defineScenario({
   title: 'two workers count the words in two files.',
   steps: ['B2'],
   points: 5,
-  finalCheck: true,
-  variesSetup: true,
   async run(story) {
     story.startJob({ inputs: { a: 'x y x', b: 'y z' }, workers: 2, reducers: 1 });
     expect(await story.untilDone(), 'the job finishes').toBe(true);

@@ -5,8 +5,6 @@ export default defineScenario({
   title: 'a command commits only while a majority is running.',
   steps: ['B3'],
   points: 5,
-  finalCheck: true,
-  variesSetup: true,
   async run(story) {
     story.startServers(5);
     expect(await story.commit('a'), 'five servers commit').toBe(true);

@@ -5,8 +5,6 @@ export default defineScenario({
   title: 'a write survives the crash of a server.',
   steps: ['B4'],
   points: 5,
-  finalCheck: true,
-  variesSetup: true,
   async run(story) {
     story.startServers(3);
     story.startClients(['c1']);

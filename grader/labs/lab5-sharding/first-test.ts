@@ -5,8 +5,6 @@ export default defineScenario({
   title: 'a client reads its write from a store with two groups.',
   steps: ['B3'],
   points: 5,
-  finalCheck: true,
-  variesSetup: true,
   async run(story) {
     story.startCluster({ groups: 2 });
     story.startClients(['c1']);

@@ -5,8 +5,6 @@ export default defineScenario({
   title: 'a removed item disappears from the other replicas.',
   steps: ['B3'],
   points: 5,
-  finalCheck: true,
-  variesSetup: true,
   async run(story) {
     story.startReplicas(3);
     await story.add('n1', 'cart', 'tea');

@@ -18,6 +18,8 @@ export type DatagramFilter = {
   readonly skip?: number;
   /** Stop after this many matches. */
   readonly times?: number;
+  /** Says that only some designs send such a datagram, so the filter may never match. */
+  readonly optional?: boolean;
 };
 
 export type InterventionKind =

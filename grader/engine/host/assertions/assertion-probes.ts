@@ -3,7 +3,6 @@ import { addSighting } from './sightings.ts';
 
 /** Unawaited calls that contain assertions and are still pending in the current run. */
 const pending = new Set<{ readonly id: string }>();
-let hasReturned = false;
 
 /** Wraps an assertion's first argument. `takesPromise` is set for `.resolves` and the like. */
 export function probeSubject(id: string, takesPromise: boolean, value: unknown): unknown {
@@ -23,20 +22,17 @@ export function probeUnawaited(id: string, value: unknown): unknown {
   return value;
 }
 
-/** Reports calls that were still pending when the previous run ended, unless that run failed. */
-export function reportUnfinished(): void {
-  if (hasReturned) for (const { id } of pending) addSighting('unfinished', id);
-  pending.clear();
-  hasReturned = false;
+function reportUnfinished(): void {
+  for (const { id } of pending) addSighting('unfinished', id);
 }
 
-/** Wraps a scenario's `run`. It returns the same promise, so that the run's timing is unchanged. */
+/**
+ * Wraps a scenario's `run`, to report the calls that are still pending when it returns. The promise
+ * is the same, so that the run's timing is unchanged.
+ */
 export function watchRun(run: () => Promise<void>): Promise<void> {
-  reportUnfinished();
+  pending.clear();
   const running = run();
-  void Promise.resolve(running).then(
-    () => (hasReturned = true),
-    () => {},
-  );
+  void Promise.resolve(running).then(reportUnfinished, () => {});
   return running;
 }

@@ -24,7 +24,7 @@ function listNodes(fault: FaultKind | Fault): NodeId[] {
 type Arguments<Method> = Method extends (...args: infer Args) => unknown ? Args : never;
 
 /** Passes a method's arguments to `note` before each call, if `target` has that method. */
-function spyOn<Target, Name extends keyof Target>(
+export function spyOn<Target, Name extends keyof Target>(
   target: Target,
   name: Name,
   note: (...args: Arguments<Target[Name]>) => void,

@@ -35,3 +35,9 @@ test('an autograder can be built without the solutions', async () => {
   const { code, out } = await course.run(['gradescope', 'lab1', 'autograder.zip']);
   expect([code, out]).toEqual([0, expect.stringContaining('is an autograder for lab1')]);
 });
+
+test("a handout of a lab that needs an earlier lab's solution isn't written", async () => {
+  const { code, out } = await course.run(['init', 'handout', '--labs', 'lab4']);
+  expect(out).toContain('Restore solutions/lab3-raft.');
+  expect([code, fs.existsSync(course.path('handout'))]).toEqual([2, false]);
+});

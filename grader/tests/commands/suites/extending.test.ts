@@ -144,17 +144,20 @@ test('a check finds unfair tests, and tests that test nothing', async () => {
       story.nemesis.beginFault({ kind: 'block', match: { method: 'Mpa' } }); ${job}`,
   };
   const folder = writeTestSuite('lab2', bodies, {}, { 'scenarios/draft.ts': '' });
-  const { scenarios, warnings } = await checkSuite(await loadSuite(folder, LABS), []);
+  const { scenarios, errors, warnings } = await checkSuite(await loadSuite(folder, LABS), []);
   expect(scenarios[0]?.rejected).toContainEqual({ program: 'closures', reason: 'broken' });
   expect(scenarios[1]?.problem).toMatch(/^scenarios\/random.ts:5: .*nondeterministic/);
-  expect(warnings).toEqual(
+  expect(errors).toEqual(
     [
-      /^typo rejects the worked answer for B1 \(no-pair-lost\)/,
-      /^empty: .*skeleton/,
+      /^scenarios\/typo.ts: a fault names w9, but there is no such node/,
       /typo.ts:6: .*filter/,
       /typo.ts:7: .*filter/,
-      /^scenarios\/typo.ts: a fault names w9, but there is no such node/,
-      /draft.ts isn't listed/,
+      /^typo rejects the worked answer for B1 \(no-pair-lost\)/,
     ].map((one) => expect.stringMatching(one)),
+  );
+  expect(warnings).toEqual(
+    [/^empty: .*skeleton/, /draft.ts isn't listed/, /^empty: The final check couldn't finish/].map(
+      (one) => expect.stringMatching(one),
+    ),
   );
 });

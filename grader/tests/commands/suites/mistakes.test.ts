@@ -1,18 +1,15 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { runCommand } from '../../../cli/main.ts';
 import { finishGrade, grade } from '../../../engine/parent/grade.ts';
 import { HostPool, type TaskRunner } from '../../../engine/parent/pool/host-pool.ts';
 import type { ScenarioResult } from '../../../engine/protocol/messages.ts';
 import { checkSuite, loadSuiteMutants } from '../../../suites/check-suite.ts';
 import { loadSuite, openSuitePool } from '../../../suites/load-suite.ts';
-import { findNondeterministic, precheckSuite } from '../../../suites/precheck-suite.ts';
+import { findNondeterministic } from '../../../suites/find-mistakes.ts';
 import { scanForInputs } from '../../../suites/outside-inputs.ts';
 import { SuiteAuditor } from '../../../suites/suite-auditor.ts';
 import { GraderFault } from '../../../util/grader-fault.ts';
 import { LABS } from '../../../labs/index.ts';
-import { captureOutput } from '../../support/capture-output.ts';
 import { writeTestSuite } from '../../support/write-test-suite.ts';
 
 const START =
@@ -64,7 +61,8 @@ test('the quick check finds rare and slow nondeterminism, but not a harmless clo
     loaded: "await story.deposit('c1', (await import('../loaded.ts')).amount);",
   };
   const harmless = 'const t = Date.now(); assert(Math.abs(Date.now() - t) < 1e9);';
-  const problems = await findNondeterministic(await load({ ...unstable, harmless }));
+  const suite = await load({ ...unstable, harmless });
+  const problems = await findNondeterministic(suite, suite.entries);
   expect([...problems.keys()]).toEqual(Object.keys(unstable));
   expect(problems.get('rare')).toMatch(/^scenarios\/rare.ts:5: /);
 });
@@ -75,7 +73,7 @@ test('the quick check finds state that other scenarios or seeds leave behind', a
     reader: 'assert(!state.isUsed);',
     cached: "await story.deposit('c1', (state.first ??= Math.ceil(story.dice.between(1, 99))));",
   });
-  const problems = await findNondeterministic(suite, { only: ['reader', 'cached'], seeds: 2 });
+  const problems = await findNondeterministic(suite, suite.entries.slice(1), { seeds: 2 });
   expect([...problems.values()]).toEqual(Array(2).fill(expect.stringContaining('ran before it')));
 });
 
@@ -99,32 +97,6 @@ test("an audit whose host fails doesn't pass", async () => {
   await expect(auditor.findNondeterminism('one', [{ number: 1, seed: 'a' }])).rejects.toThrow(
     GraderFault,
   );
-});
-
-test('the quick check reports a repeated ID even if it runs nothing', async () => {
-  const suite = await load({ one: '' }, { parts: { A: ['one', 'one'] }, references: ['gone'] });
-  for (const only of ['one', 'other'])
-    expect((await precheckSuite(suite, { only }))[0]).toContain('listed twice');
-});
-
-test('the quick check warns about a fault on an unknown node', async () => {
-  const suite = await load({ typo: "story.nemesis.crash('server');" });
-  expect(await precheckSuite(suite)).toEqual([
-    '! scenarios/typo.ts: a fault names server, but there is no such node. ' +
-      'The nodes are: bank, c1.',
-  ]);
-});
-
-test('nondeterminism stops a command, and a failing reference is a warning', async () => {
-  const suite = await load({
-    dicey: 'await story.sleep(Math.random()); await check(story);',
-    typo: 'assert(0);',
-  });
-  const zip = path.join(suite.folder, 'a.zip');
-  const args = ['lab1', zip, '--suites', suite.folder];
-  await expect(captureOutput(() => runCommand('gradescope', args))).rejects.toThrow('dicey.ts:5');
-  expect(fs.existsSync(zip)).toBe(false);
-  expect((await precheckSuite(suite, { only: 'typo' }))[0]).toMatch(/^! .*typo.ts:5/);
 });
 
 /** Grades the mutant, which is reported as nondeterministic in the scenario `accused`. */
@@ -189,10 +161,10 @@ test.each([
   expect(scanForInputs(file, source)).toEqual([{ name, place: `${file}:3`, isUntracked }]);
 });
 
-test('a check warns about each test that cannot fail or cannot grade', async () => {
-  const cases: Record<string, readonly [body: string, warning?: string]> = {
-    resolves: ["expect(story.balance('c1')).resolves.toBe(1);", 'ended before'],
-    chained: ["story.balance('c1').then((r) => expect(r).toBe(1));", 'ended before'],
+test('a check reports each test that cannot fail or cannot grade', async () => {
+  const cases: Record<string, readonly [body: string, finding?: string]> = {
+    resolves: ["expect(story.balance('c1')).resolves.toBeDefined();", 'ended before'],
+    chained: ["story.balance('c1').then((r) => expect(r).toBeDefined());", 'ended before'],
     helper: ['check(story);', 'ended before'],
     each: ['[1].forEach(async () => { await check(story); });', 'ended before'],
     callback: ["story.on('crash', (event) => assert.equal(event.node, 1));", 'never ran'],
@@ -206,13 +178,13 @@ test('a check warns about each test that cannot fail or cannot grade', async () 
     later: ["const p = expect(story.balance('c1')).resolves.toBeDefined(); await p;"],
     background: [
       `(async () => { for (;;) await check(story); })(); await story.sleep(99);
-      story.balance('c1'); void check(story);`,
+      story.balance('c1'); void check(story); }, finalCheck: false, unused() {`,
     ],
   };
   const all = Object.entries(cases);
   const bodies = Object.fromEntries(all.map(([id, [body]]) => [id, body]));
   const suite = await load(bodies, { parts: { A: [...Object.keys(cases), 'later'] } });
-  const { warnings, scenarios, mismatches } = await checkSuite(
+  const { errors, warnings, scenarios, mismatches } = await checkSuite(
     suite,
     await loadSuiteMutants(suite),
   );
@@ -222,14 +194,19 @@ test('a check warns about each test that cannot fail or cannot grade', async () 
   const expected = all.flatMap(([id, [, text]]) =>
     text ? `^scenarios/${id}.ts:5: .*${text}` : [],
   );
+  const isWarning = (pattern) => /callback|explored|hasty/.test(pattern);
   // Step A1 has no retries, so its worked answer can't get over a lost request.
   const tooEarly = ['chained', 'guard', 'hasty', 'unmet'].map(
     (id) =>
       `^${id} rejects the worked answer for A1[^]*\nReplay: .* --entry .grades/answers/lab1a1`,
   );
-  expect(warnings.toSorted()).toEqual(
-    ['^lab.ts:1: later is listed twice', ...tooEarly, ...expected]
-      .toSorted()
-      .map((one) => expect.stringMatching(one)),
+  const match = (patterns) => patterns.toSorted().map((one) => expect.stringMatching(one));
+  expect(warnings.toSorted()).toEqual(match(expected.filter(isWarning)));
+  expect(errors.toSorted()).toEqual(
+    match([
+      '^lab.ts:1: later is listed twice',
+      ...tooEarly,
+      ...expected.filter((pattern) => !isWarning(pattern)),
+    ]),
   );
 });

@@ -135,12 +135,10 @@ test.runIf(IS_FULL_RUN)('a check finds a custom rule that rejects correct progra
   expect(scenarios[0]?.rejected[0]).toEqual({ program: 'solution', reason: 'sends-nothing' });
 });
 
-test.runIf(IS_FULL_RUN)(
-  'a scenario that rejects only a newly allowed design gets a warning',
-  async () => {
-    const folder = path.join(createTestFolder('suite-'), 'add-on');
-    writeAddOnSuite(lab3, folder);
-    const scenario = `
+test.runIf(IS_FULL_RUN)('a scenario that rejects one unusual design fails the check', async () => {
+  const folder = path.join(createTestFolder('suite-'), 'add-on');
+  writeAddOnSuite(lab3, folder);
+  const scenario = `
     import { expect } from 'vitest';
     import { defineScenario } from '#kit/lab3';
     export default defineScenario({
@@ -150,14 +148,13 @@ test.runIf(IS_FULL_RUN)(
         expect((await story.proposeToLeader())?.index).toBe(1);
       },
     });`;
-    writeFiles(folder, { 'scenarios/first-test.ts': scenario });
-    const { scenarios, warnings } = await checkSuite(await loadSuite(folder, LABS), []);
-    expect(scenarios).toMatchObject([{ id: 'first-test', rejected: [] }]);
-    expect(warnings.join()).toMatch(
-      /first-test rejects all-parts\/four-designs.*\n.*first-test.ts:8: .*\nReplay: npm run replay/,
-    );
-  },
-);
+  writeFiles(folder, { 'scenarios/first-test.ts': scenario });
+  const { code, lines } = await captureOutput(() => runCommand('suite', ['check', folder]));
+  expect(lines.join('\n')).toMatch(
+    /✗ first-test rejects .*four-designs.*\n.*first-test.ts:8: .*\n *Replay: npm run replay/,
+  );
+  expect(code).toBe(1);
+});
 
 test('students see only what the suite shows, but the points still count', async () => {
   const suite = await loadSuite(createSuite(lab3), LABS);

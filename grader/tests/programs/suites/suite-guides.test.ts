@@ -69,8 +69,11 @@ test('following the guide produces a valid suite', async () => {
   expect(await findSuiteTypeErrors(folder)).toEqual([]);
   editFile(path.join(folder, 'lab.ts'), 'parts:', 'seeds: { story: 1 }, parts:');
   const suite = await loadSuite(folder, LABS);
-  const { scenarios, survivors, warnings } = await checkSuite(suite, await loadSuiteMutants(suite));
-  expect([...survivors, ...warnings]).toEqual([]);
+  const { scenarios, survivors, errors, warnings } = await checkSuite(
+    suite,
+    await loadSuiteMutants(suite),
+  );
+  expect([...survivors, ...errors, ...warnings]).toEqual([]);
   expect(
     scenarios.map(({ id, problem, rejected, kills }) => [id, problem, rejected, kills]),
   ).toEqual([['first-test', undefined, [], ['one-copy-is-enough']]]);

@@ -7,7 +7,6 @@ import { judgeReplay } from '../../../practice/debug/replay.ts';
 import { listShownCases } from '../../../engine/parent/score/shown-run.ts';
 import { createSavedFailure } from '../../../practice/saved/saved-failures.ts';
 import { hideScenarios } from '../../../engine/parent/score/hide-scenarios.ts';
-import { findCaseWarnings } from '../../../suites/suite-warnings.ts';
 import { findUnreachedCases, listCaseNames } from '../../../kit/cases.ts';
 import { Story } from '../../../kit/story.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
@@ -56,19 +55,11 @@ test.each([
   expect(listCaseNames({ one, restart }, 2)).toEqual([restart.name]);
 });
 
-test('an author is warned about a case that is not listed, or that no seed reaches', () => {
+test('an author is warned about a case that is not listed', () => {
   const story = createStory(1);
   story.isCase(restart);
   story.isCase({ seeds: [1], name: 'unlisted' });
   expect([...story.warnings]).toEqual([expect.stringContaining('Add "unlisted"')]);
-  const warn = (seeds) =>
-    findCaseWarnings({
-      folder: '/suite',
-      lab,
-      entries: [{ ...entry, scenario: { ...scenario, seeds } }],
-    });
-  expect(warn(2)).toEqual([]);
-  expect(warn(1)).toEqual([expect.stringContaining('"the bank restarts" never runs')]);
 });
 
 const run = { verdict: 'fail', violation: { rule: 'at-most-once', proof: [] } };

@@ -171,10 +171,8 @@ describe('checkDeadline', () => {
 
   test('the final check waits for a call that the scenario left pending', async () => {
     const run = async (story) => void story.call('c1', 'acquire');
-    expect((await play(run, 'slow')).result).toBe('pass');
-    expect((await play(run, 'slow', WITH_MODEL, { finalCheck: true })).result).toBe(
-      'returns-in-time',
-    );
+    expect((await play(run, 'slow')).result).toBe('returns-in-time');
+    expect((await play(run, 'slow', WITH_MODEL, { finalCheck: false })).result).toBe('pass');
   });
 
   test.each([0, 1])('shrinks to a run that a correct program passes (reply %i)', async (skip) => {
@@ -281,8 +279,8 @@ describe('a story', () => {
     const scenario = defineKit().defineScenario({ title: '', async run() {} });
     expect(scenario).toMatchObject({
       checksEfficiency: true,
-      finalCheck: false,
-      variesSetup: false,
+      finalCheck: true,
+      variesSetup: true,
     });
   });
 });

@@ -1,19 +1,16 @@
-import path from 'node:path';
 import { expect, test } from 'vitest';
 import { World } from '#harness';
 import { createSeed } from '../../../engine/protocol/seeds.ts';
 import { activeRules, runOnce } from '../../../engine/run/run.ts';
 import { loadSuite } from '../../../suites/load-suite.ts';
-import { findCopiesWithoutEnding } from '../../../suites/suite-warnings.ts';
 import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
 import { writeStandaloneSuite } from '../../../suites/write-suite.ts';
-import { addRules } from '../../../kit/lab-kit.ts';
 import { completeOwnTest } from '../../../kit/own-test.ts';
 import { Story } from '../../../kit/story.ts';
 import { LABS } from '../../../labs/index.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
-import { editFile } from '../../../tools/edit-source.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
+import { writeTestSuite } from '../../support/write-test-suite.ts';
 
 const own = (fields) => completeOwnTest({ title: '', async run() {}, ...fields }, findLab('lab1'));
 
@@ -46,13 +43,13 @@ test.each(LABS)("a new suite's copy of a $id scenario keeps its ending and setup
     expect([Boolean(scenario.finalCheck), scenario.variesSetup]).toEqual([true, true]);
 });
 
-test('a copy of a built-in scenario gets a warning unless it has a final check', async () => {
-  const folder = createTestFolder('copy-');
-  writeStandaloneSuite(findLab('lab6'), folder);
-  const warn = async () => findCopiesWithoutEnding(await loadSuite(folder, LABS));
-  expect(await warn()).toEqual([]);
-  editFile(path.join(folder, 'scenarios/6a-lost-messages.ts'), 'finalCheck: true,', '');
-  expect(await warn()).toEqual([expect.stringContaining('has no final check')]);
+test("a suite's scenario has a final check and a varied setup, unless it opts out", async () => {
+  const bodies = { plain: '', bare: '}, finalCheck: false, variesSetup: false, unused() {' };
+  const { entries } = await loadSuite(writeTestSuite('lab1', bodies), LABS);
+  expect(entries.map(({ scenario }) => scenario)).toMatchObject([
+    { finalCheck: true, variesSetup: true },
+    { finalCheck: false, variesSetup: false },
+  ]);
 });
 
 function pickSetups(aspect, key, variesSetup = true) {
@@ -69,27 +66,4 @@ test('every setup occurs equally often with any salt, and only in scenarios that
   expect(pickSetups('size', '42')).toEqual(sizes);
   expect(pickSetups('backlog', '')).not.toEqual(sizes);
   expect(new Set(pickSetups('size', '', false))).toEqual(new Set([1]));
-});
-
-test("a suite's rule doesn't activate a final check's rule with the same ID", async () => {
-  const createBook = (text, delay, fields) => ({
-    rules: [{ id: 'recovers', from: 'A', ...fields }],
-    monitors: [
-      {
-        rules: ['recovers'],
-        create({ after, report }) {
-          after(delay, () => report('recovers', '', text, []));
-          return { observe() {} };
-        },
-      },
-    ],
-  });
-  const lab = {
-    ...(await loadKit('lab1')),
-    rules: createBook('lab', 1, { needsFinalCheck: true }),
-  };
-  const kit = addRules(lab, createBook('suite', 2, {}));
-  const scenario = own({ run: (story) => story.sleep(5) });
-  const run = await runOnce({ kit, scenario, program: () => ({ start: () => ({}) }), seed: '' });
-  expect(run.violation?.text).toBe('suite');
 });

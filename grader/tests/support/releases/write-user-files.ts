@@ -47,12 +47,7 @@ function addScenarios(files: UserFiles, root: string, lab: string): void {
   const parts: Record<string, string[]> = {};
   for (let i = 0; i < SCENARIO_COUNT; i++) {
     const name = stories[Math.floor(((i + 0.5) * stories.length) / SCENARIO_COUNT)] ?? '';
-    const text = read(root, folder, name);
-    // A scenario may need the final check, which only built-in scenarios get by default.
-    const copy = text.includes('finalCheck')
-      ? text
-      : text.replace('defineScenario({', '$&\n  finalCheck: true,');
-    files.set(`${suite}/scenarios/${name}`, copy);
+    files.set(`${suite}/scenarios/${name}`, read(root, folder, name));
     (parts[name.charAt(1).toUpperCase()] ??= []).push(path.basename(name, '.ts'));
   }
   const manifest = {

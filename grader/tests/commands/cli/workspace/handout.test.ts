@@ -19,6 +19,7 @@ import { captureOutput } from '../../../support/capture-output.ts';
 import { linkPackages } from '../../../support/link-packages.ts';
 import { QUOTED_ANSWER } from '../../../support/quoted-answer.ts';
 import { findDeadLinks } from '../../../support/site/dead-links.ts';
+import { Folder } from '../update/folders.ts';
 import { listFiles } from './list-files.ts';
 
 const top = createSharedFolder('handout-');
@@ -51,7 +52,7 @@ async function openWorkspace(name: string): Promise<{ texts: Texts; sources: Tex
  * are meant to read them.
  */
 const SPOILER =
-  /^solutions\/|(?<!\/exercise\/\w+)\/(scenarios|mutants|starting-points|alternates|variants)\//;
+  /^solutions\/|^grader\/labs\/[^/]+\/(scenarios|mutants|starting-points|alternates|variants)\//;
 
 const listLines = (texts: Iterable<string>): string[] =>
   [...texts].flatMap((text) => text.split('\n').map((line) => line.trim()));
@@ -281,6 +282,15 @@ describe('a handout', () => {
     expect(sources.has('solutions/lab3-raft/steps/a1.md')).toBe(true);
     expect(sources.has('solutions/lab3-raft/DEBRIEF.md')).toBe(true);
     expect([...sources.keys()].filter((file) => !file.includes('/lab3-raft/'))).toEqual([]);
+  });
+
+  test('keeps the options of the handout that its repository last had', async () => {
+    await init('emptied', '--labs', 'lab1', '--no-solutions');
+    const repository = new Folder(inTop('emptied')).commit();
+    repository.git('rm', '-rq', '.');
+    await expect(init('emptied', '--labs', 'lab1,lab3')).rejects.toThrow('adds the solutions');
+    expect(repository.readAll()).toEqual({});
+    expect(await init('emptied', '--labs', 'lab1,lab3', '--no-solutions')).toContain('lab1, lab3');
   });
 
   test.each([

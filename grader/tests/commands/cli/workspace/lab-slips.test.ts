@@ -81,21 +81,46 @@ test.each([
   expect(gradeWith(code)).toEqual({ code: 1, verdict: 'hung', text });
 });
 
-test('a misspelled node or method gets a warning wherever an instructor uses the lab', () => {
-  editFile(course, SCENARIO, START, "$& story.nemesis.cut('p1', 'coordinator');");
-  editFile(course, KIT, "{ id: 'same-outcome',", "$& methods: ['Outcome'],");
-  const node = 'a fault names coordinator, but there is no such node. The nodes are: p1, p2, tc.';
-  const method = 'has Outcome in methods, but no scenario calls that. The scenarios call: outcome.';
-  expect(run('check', 'scenarios')).toEqual({ code: 0, out: `! scenarios ${SCENARIO} ${node} ` });
-  expect(run('check', 'rules')).toEqual({ code: 0, out: expect.stringContaining(method) });
+const NO_COORDINATOR = 'a fault names coordinator, but there is no such node. The nodes are: p1,';
 
-  const term = new Folder(path.join(top, 'term'));
-  term.write({ 'download/ada/two-phase.ts': editSolution(course, '', '') });
-  const graded = run('class', term.path('download'), 'lab8', '--out', term.path('grades.csv'));
-  for (const { code, out } of [graded, run('gradescope', 'lab8', term.path('a.zip'))]) {
-    expect(code, out).toBe(0);
-    expect(out).toContain(`! ${SCENARIO}: ${node} ! ${KIT}: the rule same-outcome ${method}`);
+test.each([
+  [SCENARIO, START, "$& story.nemesis.cut('p1', 'coordinator');", NO_COORDINATOR],
+  [KIT, "{ id: 'same-outcome',", "$& methods: ['Outcome'],", 'has Outcome in methods, but no'],
+  [SCENARIO, ": 'commit'", ": 'committed'", "The reference program doesn't pass 8a-votes"],
+  [SCENARIO, START, "$& story.nemesis.drop({ method: 'Akk' });", '8a-votes.ts:10: this fault'],
+  [SCENARIO, 'points: 40,', '$& seeds: 2,', 'no seed of 8a-votes reaches option 3'],
+])('in %s, changing %s to %s is an error', (file, from, to, text) => {
+  editFile(course, file, from, to);
+  expect(run('check', 'scenarios')).toEqual({ code: 1, out: expect.stringContaining(text) });
+});
+
+test('a mistake stops each command that uses the lab, with or without a suite', () => {
+  editFile(course, SCENARIO, START, "$& story.nemesis.cut('p1', 'coordinator');");
+  const term = new Folder(path.join(top, 'term')).write({
+    'download/ada/two-phase.ts': editSolution(course, '', ''),
+    'points/lab.ts': "export default { lab: 'lab8', withCourse: true };",
+  });
+  const before = term.readAll();
+  const gradeClass = ['class', term.path('download'), 'lab8', '--out', term.path('grades.csv')];
+  for (const args of [
+    gradeClass,
+    [...gradeClass, '--suites', term.path('points')],
+    ['gradescope', 'lab8', term.path('a.zip')],
+    ['init', term.path('handout'), '--labs', 'lab8'],
+  ]) {
+    expect(run(...args)).toEqual({ code: 2, out: expect.stringContaining(NO_COORDINATOR) });
+    expect(term.readAll()).toEqual(before);
   }
+  const checked = run('suite', 'check', term.path('points'));
+  expect(checked).toEqual({ code: 1, out: expect.stringContaining(NO_COORDINATOR) });
+});
+
+test("a mistake doesn't stop a student's update", () => {
+  const student = new Folder(path.join(top, 'student'));
+  expect(run('init', student.top, '--labs', 'lab8').code).toBe(0);
+  editFile(course, SCENARIO, START, "$& story.nemesis.cut('p1', 'coordinator');");
+  const { code, out } = type(student, 'update', course.top);
+  expect([code, out]).toEqual([0, expect.stringContaining('Scores can change')]);
 });
 
 test('an autograder has the data that a lab or a suite imports, wherever it is', () => {

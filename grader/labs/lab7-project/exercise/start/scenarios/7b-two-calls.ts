@@ -8,8 +8,6 @@ export default defineScenario({
   note: '',
   shape: 'story',
   witnesses: {},
-  finalCheck: true,
-  variesSetup: true,
   async run(story) {
     await story.startServers('consensus', 3);
     story.nemesis.setDials({ loss: 0.3 });

@@ -5,6 +5,7 @@ export default defineScenario({
   steps: ['B2'],
   points: 5,
   finalCheck: true,
+  variesSetup: false,
   async run(story) {
     story.addBank();
     story.addClients(['c1']);

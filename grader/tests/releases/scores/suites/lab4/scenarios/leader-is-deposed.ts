@@ -5,6 +5,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 5,
   finalCheck: true,
+  variesSetup: false,
   async run(story) {
     story.startServers(3);
     story.startClients(['c1'], 0);

@@ -5,6 +5,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 5,
   finalCheck: true,
+  variesSetup: false,
   async run(story) {
     story.startCluster({ groups: 2 });
     await story.join(['g1']);

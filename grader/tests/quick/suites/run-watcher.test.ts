@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { solutionEntry } from '../../../course/paths.ts';
 import { openSubmission } from '../../../engine/parent/submission/submission.ts';
-import { NameWatcher } from '../../../suites/unmatched-names.ts';
+import { RunWatcher } from '../../../suites/run-watcher.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
 import { createHostInProcess } from '../../support/host-in-process.ts';
 
 const lab = findLab('lab3');
 
-/** Runs a scenario on two seeds, and returns the warnings about it. */
-async function warnAbout(run: (story) => unknown): Promise<string[]> {
+/** Runs a scenario on two seeds, and returns its mistakes. */
+async function findMistakes(run: (story) => unknown): Promise<string[]> {
   const scenario = { steps: ['A1'], witnesses: {}, run: async (story) => void (await run(story)) };
   const host = createHostInProcess(await loadKit(lab.id), { mine: scenario });
-  const watcher = new NameWatcher();
+  const watcher = new RunWatcher('exam', { jobs: 1, ...host });
   const { program } = await openSubmission(lab, solutionEntry(lab));
   const seeds = ['one', 'two'].map((seed, i) => ({ number: i + 1, seed }));
   const task = {
@@ -22,8 +22,8 @@ async function warnAbout(run: (story) => unknown): Promise<string[]> {
     rerunRate: 0,
     tailSize: 0,
   };
-  await watcher.wrap({ jobs: 1, ...host }).run(program, task);
-  return watcher.listUnknownNodes(['mine']).map(({ text }) => text);
+  await watcher.run(program, task);
+  return watcher.listMistakes('mine');
 }
 
 const SAVE = { event: 'save', nth: 1 };
@@ -39,12 +39,14 @@ test.each<(story) => unknown>([
   ({ nemesis }) =>
     nemesis.beginFaultWhen({ ...SAVE, node: 's1' }, { kind: 'crash', node: 'n1' }, 9),
   ({ nemesis }) => nemesis.beginFaultWhen(SAVE, { kind: 'pause', node: 's1' }, 9),
-])('a fault on an unknown node gets a warning: %s', async (inject) => {
-  const warnings = await warnAbout(async (story) => {
+])('a fault on an unknown node is a mistake: %s', async (inject) => {
+  const mistakes = await findMistakes(async (story) => {
     await story.startServers(2);
     inject(story);
   });
-  expect(warnings).toEqual(['a fault names s1, but there is no such node. The nodes are: n1, n2.']);
+  expect(mistakes).toEqual([
+    'scenarios/mine.ts: a fault names s1, but there is no such node. The nodes are: n1, n2.',
+  ]);
 });
 
 test.each<(story) => unknown>([
@@ -56,13 +58,13 @@ test.each<(story) => unknown>([
     story.nemesis.cut('n1', 'n2');
   },
 ])('a node that starts later, on another seed or as a puppet is real: %s', async (run) => {
-  expect(await warnAbout(run)).toEqual([]);
+  expect(await findMistakes(run)).toEqual([]);
 });
 
-test('a warning says if the runs failed', async () => {
-  const warnings = await warnAbout((story) => {
+test('the message says if the runs failed', async () => {
+  const mistakes = await findMistakes((story) => {
     story.nemesis.isolate('n1');
     throw new Error('too early');
   });
-  expect(warnings).toEqual([expect.stringMatching(/are: none\. The correct program failed/)]);
+  expect(mistakes).toEqual([expect.stringMatching(/are: none\. The correct program failed/)]);
 });
