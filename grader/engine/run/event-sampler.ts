@@ -39,13 +39,13 @@ type Action = {
   readonly name: string;
   readonly node: NodeId;
   readonly to: NodeId;
-  /** Stored as an Error, because formatting a stack is slow and most stacks are never read. */
-  readonly callSite: Error;
   readonly ms: Millis;
 };
 
 /** The node that repeats an action most often, with a summary and the action's latest stack. */
 export type BusiestNode = { readonly node: NodeId; readonly text: string; readonly stack: string };
+
+const identifyAction = ({ kind, node, name }: Action): string => `${kind} ${node} ${name}`;
 
 const nameMessage = (message: Plain): string =>
   defaultMessageName(message, '', '')
@@ -66,6 +66,11 @@ export class EventSampler {
   #startedAt: Millis | undefined;
   #answers = 0;
   #actions: Action[] = [];
+  /**
+   * Where each action was last requested. Formatting a stack is slow and most are never read, so
+   * these are Errors. Keep no more than these, because an Error holds on to the data being saved.
+   */
+  readonly #callSites = new Map<string, Error>();
   /** Where the program requested the current send or save, which may have been deferred. */
   #callSite: Error | undefined;
 
@@ -98,6 +103,7 @@ export class EventSampler {
 
   #reset(): void {
     [this.#startedAt, this.#answers, this.#actions] = [undefined, 0, []];
+    this.#callSites.clear();
   }
 
   /** Wraps a send or save so that it remembers its call site. */
@@ -127,18 +133,19 @@ export class EventSampler {
       });
   };
 
-  readonly observeSleep = (node: NodeId, ms: Millis): void => {
-    if (this.#updateWindow()) this.#record({ kind: 'slept', node, ms });
-  };
+  /** A sleep that is exempt from the limit on events is never blamed for reaching that limit. */
+  observeSleep(node: NodeId, ms: Millis, isExempt: boolean): void {
+    if (this.#updateWindow() && !isExempt) this.#record({ kind: 'slept', node, ms });
+  }
 
-  #record(action: Pick<Action, 'kind' | 'node'> & Partial<Action>): void {
-    this.#actions.push({
-      name: '',
-      to: '',
-      ms: 0,
-      ...action,
-      callSite: this.#callSite ?? new Error('here'),
-    });
+  #record(fields: Pick<Action, 'kind' | 'node'> & Partial<Action>): void {
+    const action = { name: '', to: '', ms: 0, ...fields };
+    this.#actions.push(action);
+    this.#callSites.set(identifyAction(action), this.#callSite ?? new Error('here'));
+  }
+
+  #findStack(action: Action): string {
+    return this.#callSites.get(identifyAction(action))?.stack ?? '';
   }
 
   /** The busiest node in the current sample, or undefined if no node did anything. */
@@ -148,13 +155,13 @@ export class EventSampler {
     const [busiest] = groupActions(actions, ({ kind, node }) => `${kind} ${node}`);
     const lastAction = busiest?.at(-1);
     if (!busiest || !lastAction) return undefined;
-    const { kind, node, callSite } = lastAction;
+    const { kind, node } = lastAction;
     const amount = `${formatInteger(busiest.length)} ${kind === 'sent' ? 'messages' : 'times'}`;
     const longestSleep = busiest.reduce((ms, action) => Math.max(ms, action.ms), 0);
     const sleepNote = kind === 'slept' ? `, never longer than ${formatMs(longestSleep)}` : '';
     const sampleSize = formatInteger(SAMPLE_EVENTS);
     const text = `${node} ${kind} ${amount} in the last ${sampleSize} events${sleepNote}`;
-    return { node, text, stack: callSite.stack ?? '' };
+    return { node, text, stack: this.#findStack(lastAction) };
   }
 
   close(): EventSample {
@@ -162,9 +169,9 @@ export class EventSampler {
     const kinds = groupActions(sent, ({ name }) => name)
       .slice(0, MAX_KINDS)
       .map((group): MessageCount => {
-        const { name, callSite } = group.at(-1) ?? group[0];
+        const last = group.at(-1) ?? group[0];
         const nodes = [...new Set(group.map(({ node }) => node))].toSorted();
-        return { name, nodes, count: group.length, stack: callSite.stack ?? '' };
+        return { name: last.name, nodes, count: group.length, stack: this.#findStack(last) };
       });
     const ms = this.#run.now() - (this.#startedAt ?? this.#run.now());
     const [repeats = []] = groupActions(sent, ({ node, to, name }) => `${node} ${to} ${name}`);

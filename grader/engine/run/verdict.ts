@@ -26,7 +26,7 @@ export class UnansweredCalls {
   }
 
   get first(): EventOf<'invoke'> | undefined {
-    return [...this.#pending.values()][0];
+    return this.#pending.values().next().value;
   }
 }
 

@@ -25,6 +25,7 @@ export type EnvHost = Omit<RpcHost, 'send' | 'receive' | 'reportUnhandled'> & {
   now(): Millis;
   random(): number;
   onSleep?(ms: Millis): void;
+  onWake?(ms: Millis): void;
   /** Calls `step` after the node has been busy for `ms`. */
   work(ms: Millis, step: () => void): void;
   send(to: NodeId, packed: PackedValue): void;
@@ -107,8 +108,12 @@ export function createEnv(host: EnvHost): Env<never, never> {
     now: (): Millis => host.now(),
     sleep: (ms: Millis) =>
       wait((resolve) => {
-        host.schedule(readMillis('sleep', ms), resolve);
-        host.onSleep?.(Math.max(0, ms));
+        const duration = readMillis('sleep', ms);
+        host.schedule(duration, () => {
+          host.onWake?.(duration);
+          resolve();
+        });
+        host.onSleep?.(duration);
       }),
     random: (): number => host.random(),
     spawn: (name: string, task: () => Promise<void>): void => spawn(host, name, task),

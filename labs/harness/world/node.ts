@@ -7,6 +7,7 @@ import { Processor } from './processor.ts';
 import { copyPlain } from '../data/plain.ts';
 import type { PackedCells } from './env-arguments.ts';
 import { RandomStream } from '../data/random.ts';
+import { shareParts } from '../data/share-parts.ts';
 import { writtenBytes } from '../data/written-bytes.ts';
 import type { WorldCore } from './world-core.ts';
 import type { Network } from './network.ts';
@@ -178,7 +179,21 @@ export class Life {
     this.#trackEffect(() => this.processor.work(duration, step));
   }
 
-  #save(entries: PackedCells): void {
+  /**
+   * A real node would wait for each save, but here it runs ahead, and its saves are queued. Without
+   * sharing, a node that saves its whole state many times in one event would fill the memory with
+   * our copies.
+   */
+  #shareWithQueuedSaves(cells: PackedCells): PackedCells {
+    if (this.processor.busyUntil <= this.#world.kernel.now) return cells;
+    return cells.map(([cell, packed]) => [
+      cell,
+      packed && shareParts(this.#visibleCells[cell], packed),
+    ]);
+  }
+
+  #save(requested: PackedCells): void {
+    const entries = this.#shareWithQueuedSaves(requested);
     const node = this.#node;
     const world = this.#world;
     const savedCells: { [cell: string]: Plain } = {};
@@ -236,6 +251,7 @@ export class Life {
       random: () => this.#random(),
       schedule: (ms, act) => this.#schedule(ms, act),
       onSleep: (ms) => world.onSleep?.(id, ms),
+      onWake: (ms) => world.noteWakeUp(ms),
       work: (ms, step) => this.#work(ms, step),
       runGuarded: (where, body) => this.runGuarded(where, body),
       send: (to, packed) =>

@@ -44,13 +44,16 @@ export class WorldCore {
   recorder: RunRecorder | undefined;
   readonly onSleep: WorldOptions['onSleep'];
   readonly watchdog: WorldOptions['watchdog'];
+  readonly #isExemptSleep: WorldOptions['isExemptSleep'];
   /** Tracers only record the run, whereas observers may act on it. */
   readonly #tracers: ((event: TraceEvent) => void)[];
   readonly #observers: ((event: TraceEvent) => void)[] = [];
 
-  constructor({ seed, disk, watchdog, observers = [], limits, order, onSleep }: WorldOptions) {
+  constructor(options: WorldOptions) {
+    const { seed, disk, watchdog, observers = [], limits, order } = options;
     this.seed = seed;
-    this.onSleep = onSleep;
+    this.onSleep = options.onSleep;
+    this.#isExemptSleep = options.isExemptSleep;
     this.disk = { latency: 1, bandwidth: 200e6, ...disk };
     this.watchdog = watchdog;
     watchdog?.runBegins();
@@ -58,6 +61,11 @@ export class WorldCore {
     this.limits = { time: limits?.time ?? 24 * 3_600_000, events: limits?.events ?? 2_000_000 };
     // Simultaneous events run in scheduling order for a third of seeds, and randomly otherwise.
     this.hasRandomOrder = order ? order === 'drawn' : drawUniform(seed, 'order', '', 0) >= 1 / 3;
+  }
+
+  /** Called when a node wakes up from a sleep of `ms`. */
+  noteWakeUp(ms: Millis): void {
+    if (this.#isExemptSleep?.(ms)) this.kernel.exemptEventCount++;
   }
 
   /** The current virtual time in ms. */

@@ -21,6 +21,8 @@ export type WorldOptions = {
   readonly observers?: readonly ((event: TraceEvent) => void)[];
   /** Called for each `env.sleep`, since the trace has no event for sleeps. */
   readonly onSleep?: (node: NodeId, ms: Millis) => void;
+  /** Whether waking up from a sleep of `ms` is exempt from the limit on events. */
+  readonly isExemptSleep?: (ms: Millis) => boolean;
   /** Hooks that track which node's code is running, so that a hang can be attributed to it. */
   readonly watchdog?: {
     /** Called at the start of a run, before any node's code. */

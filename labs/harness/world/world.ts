@@ -175,7 +175,8 @@ export class World extends WorldCore {
 
   /** @internal Raises the event limit, so that the events so far no longer count toward it. */
   renewEventLimit(): void {
-    this.limits.events = this.kernel.eventCount + this.#eventBudget;
+    const { eventCount, exemptEventCount } = this.kernel;
+    this.limits.events = eventCount - exemptEventCount + this.#eventBudget;
     this.#kernelLimits.events = this.limits.events;
   }
 

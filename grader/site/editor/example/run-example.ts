@@ -14,7 +14,7 @@ import { findTypedLine, setClientText } from './typed-client.ts';
 
 const TITLES = ['deposit 10 for alice', 'balance of bob'];
 const PYTHON_OPERATORS = ' In TypeScript, “and” is &&, “or” is ||, and “not” is !.';
-const MAX_EVENTS = 2000;
+const LIMITS = { events: 2000, time: 60_000 };
 const MAX_ARROWS = 8;
 /** How many ms to keep running after the scenario ends, so that the late reply arrives. */
 const EXTRA_RUN_MS = 100;
@@ -37,7 +37,7 @@ async function runPlay(judge: LabKit): Promise<{ outcome: RunOutcome; events: Tr
   if (!play) throw new Error('Lab 1 has no play hasty.');
   const scenario = {
     ...play.scenario,
-    limits: { ...play.scenario.limits, events: MAX_EVENTS },
+    limits: { ...play.scenario.limits, ...LIMITS },
     async run(story: never): Promise<void> {
       await play.scenario.run(story);
       await (story as Story).sleep(EXTRA_RUN_MS);

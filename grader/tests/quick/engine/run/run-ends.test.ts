@@ -1,6 +1,8 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { Script } from '#harness';
+import type { BankStory } from '#kit/lab1';
+import { completeOwnTest } from '../../../../kit/own-test.ts';
 import { solutionEntry } from '../../../../engine/parent/grade.ts';
 import { ROOT } from '../../../../course/paths.ts';
 import { SUBMISSION_FILE } from '../../../../engine/language/evaluate.ts';
@@ -9,6 +11,41 @@ import { readSuite } from '../../../../engine/parent/scenarios/suite.ts';
 import { loadKit, findLab, loadProgram } from '../../../../labs/run-scenario.ts';
 
 const lab = findLab('lab3');
+
+/** Runs a Lab 1 client that wakes up every `period` ms, and never ends a call. */
+async function runPolling(period: number, run: (story: BankStory) => Promise<unknown>) {
+  const lab1 = findLab('lab1');
+  const start = (env) => {
+    env.spawn('poll', async () => {
+      for (;;) await env.sleep(period);
+    });
+    return { call: () => new Promise(() => {}) };
+  };
+  const options = { title: '', steps: ['A1'], finalCheck: false, limits: { events: 3000 } };
+  const play = async (story: BankStory): Promise<void> => {
+    story.addClients(['c1']);
+    await run(story);
+  };
+  const scenario = completeOwnTest({ ...options, run: play }, lab1);
+  return runOnce({ kit: await loadKit('lab1'), scenario, program: () => ({ start }), seed: 's' });
+}
+
+test('a loop that sleeps for 10 ms may idle beyond the limit on events', async () => {
+  const { verdict, events } = await runPolling(10, (story) => story.sleep(100_000));
+  expect(verdict).toBe('pass');
+  expect(events).toBeGreaterThan(9000);
+});
+
+test('a loop that sleeps for less is stopped at the limit', async () => {
+  const { violation } = await runPolling(9, (story) => story.sleep(100_000));
+  expect(violation?.text).toMatch(/had 3,000 events .* never longer than 9 ms/);
+});
+
+test('a program that polls for a result that never comes is stopped after an hour', async () => {
+  const { violation, at } = await runPolling(1000, (story) => story.deposit('c1', 1));
+  expect(violation?.text).toMatch(/of c1, called at 0 ms, has not settled, and the run had/);
+  expect(at).toBeLessThan(2 * 3_600_000);
+});
 
 test("an endless run's script has an end time, so a correct program passes it", async () => {
   const kit = await loadKit(lab.id);
