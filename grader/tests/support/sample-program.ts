@@ -1,7 +1,8 @@
 /**
  * Correct submissions that never change, for tests that edit a program or quote its code. Editing a
- * solution then can't break those tests. They are the solutions of release 1.5.0, stored as text in
- * `sample-programs/` so that no formatter or rename touches them.
+ * solution then can't break those tests. They come from the solutions of release 1.5.0, and stored
+ * as text in `sample-programs/` so that no formatter or rename touches them. Edit one only if a new
+ * scenario costs it points.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -87,6 +87,20 @@ describe('honest-outcome', () => {
     expect(run.at(1000).returnOutcome('m1', unknown).brokenRules).toEqual(['honest-outcome']);
   });
 
+  test.each([
+    [{}, 3, []],
+    [{}, 10, ['honest-outcome']],
+    [{ roughDeadlines: true }, 10, []],
+    [{ roughDeadlines: true }, 2100, ['honest-outcome']],
+  ])('with %j, `unknown` %i ms after a reply violates %j', (options, ms, rules) => {
+    const run = new HandWrittenBankRun(options).call('c1', 'm1', { within: 3000 });
+    run.deliver(run.request('m1'));
+    const reply = run.reply('m1', run.executeDeposit('m1'));
+    run.at(3000 - ms).deliver(reply);
+    const broken = run.at(3000).returnOutcome('m1', unknown).brokenRules;
+    expect(broken.filter((rule) => rule === 'honest-outcome')).toEqual(rules);
+  });
+
   test('accepts a real refusal, and `unknown` if the reply arrives exactly at the deadline', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1', { method: 'closeAccount' });
     run.call('c1', 'm2', { within: 1000 }).deliver(run.request('m1'));

@@ -6,7 +6,7 @@ const LENGTH = 5000;
 
 export default defineScenario({
   steps: ['D4'],
-  points: 0,
+  points: 1,
   title: 'a server discards results even if the application never forgets an earlier intent.',
   note: '05-exactly-once#forgetting',
   shape: 'story',

@@ -1,11 +1,11 @@
-import { defineScenario, MAX_OPEN, varyConditions } from '#kit/lab1';
+import { defineScenario, MAX_OPEN } from '#kit/lab1';
 
 /** An owner name that is long enough for the memory limit to notice one that is left on disk. */
 const OWNER = 'alice'.padEnd(8000, ' of the house');
 
 export default defineScenario({
   steps: ['D4'],
-  points: 0,
+  points: 1,
   title: 'forgotten intents are deleted and the others finish, even if the client crashes.',
   note: '05-exactly-once#intents',
   shape: 'story',
@@ -13,13 +13,10 @@ export default defineScenario({
   witnesses: { crashed: 'the client crashed after the reply to a forgotten intent' },
   async run(story) {
     const { nemesis, dice, world } = story;
-    const { link, think } = varyConditions(story);
     const others = dice.pick([0, MAX_OPEN - 2]);
-    // `1b-slow-and-busy` covers a backlog at a slow bank.
-    story.addBank({ think: others > 0 ? 0 : think });
+    story.addBank();
     story.addBank({}, 'branch');
     story.addNode('c1', { durable: true });
-    world.setDials(link);
     const setOwner = (memo: string, to = 'bank') =>
       story.intend('c1', memo, 'setOwner', { memo, account: 'house', owner: OWNER }, to);
     const [stuck, first, unwanted] = [story.nextMemo(), story.nextMemo(), story.nextMemo()];

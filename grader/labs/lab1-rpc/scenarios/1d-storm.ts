@@ -91,7 +91,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['D4'],
-  points: 5,
+  points: 3,
   title: 'each intent is carried out exactly once, despite crashes and network faults.',
   note: '05-exactly-once#intents',
   shape: 'swarm',

@@ -267,8 +267,8 @@ test('the assignment sections that reports refer to exist', () => {
 test('when grading all labs, a started lab is suggested first', () => {
   const grades = [{ ...gradeWith([]), isSkeleton: true }, gradeWith(['pass', 'fail'])];
   expect(grades.map((one) => labLine(one, style))).toEqual([
-    'Lab 1  RPC                   0/29   not started',
-    'Lab 1  RPC                   8/29   A ✓  B 0/8  C ·  D ·  E ·',
+    'Lab 1  RPC                   0/31   not started',
+    'Lab 1  RPC                   8/31   A ✓  B 0/8  C ·  D ·  E ·',
   ]);
   const next = findNextLab(grades, undefined);
   expect(next).toBe(grades[1]);

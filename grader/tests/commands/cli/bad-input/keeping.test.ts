@@ -166,7 +166,7 @@ test.skipIf(isWindows)('Ctrl-C saves the results so far, and says so', async () 
   const { code, out } = await collectOutput(child);
   expect(about(out, 'Stopped')).toMatchInlineSnapshot(`
     [
-      "Stopped after 29 of 30 scenarios; the rest weren't graded. The report is in",
+      "Stopped after 31 of 32 scenarios; the rest weren't graded. The report is in",
       ".grades/lab1.json.",
     ]
   `);

@@ -1,6 +1,3 @@
 import { testCorrectPrograms } from './shared-tests.ts';
 
-testCorrectPrograms('lab1', [
-  ['1b-slow-and-busy', 'alternates/one-at-a-time/index.ts'],
-  ['1d-last-reply', 'released'],
-]);
+testCorrectPrograms('lab1', [['1b-slow-and-busy', 'alternates/one-at-a-time/index.ts']]);
