@@ -172,6 +172,15 @@ describe('steady-leader', () => {
     expect((run.violations[0] as Violation).node).toBe('n2');
   });
 
+  test('counts the time that a follower has spent saving', () => {
+    const run = beats(lead().calm(), 1000).at(1010);
+    const save = { node: 'n2', life: 1, save: 9, cells: {} };
+    run.emit({ type: 'save', ...save, bytes: 0 });
+    run.at(1140).emit({ type: 'durable', ...save });
+    run.at(1160).requestVote('n2', 'n1', 2);
+    expect(run.brokenRules).not.toContain('steady-leader');
+  });
+
   test('reports a leader that starts an election', () => {
     const run = beats(lead().calm(), 1000).at(1010);
     run.requestVote('n1', 'n2', 2);

@@ -9,7 +9,7 @@ import { VARIANT_SEEDS } from './plan-seeds.ts';
 import { testCorrectPrograms } from './shared-tests.ts';
 
 testCorrectPrograms('lab3', [
-  ['3b-slow-rejection', 'released'],
+  ['3b-slow-rejection', 'alternates/loops/index.ts'],
   ['3c-election-limit', 'mutants/a44-needs-a-spare-vote.ts'],
   ['3d-time-limits', 'mutants/b39-ignores-late-refusals.ts'],
   ['3d-same-term-tail', 'variants/parts-a-to-d/choice-sends-unsent-entries.ts'],
