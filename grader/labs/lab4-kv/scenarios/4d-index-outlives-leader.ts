@@ -3,7 +3,7 @@ import { defineScenario, restartRunning } from '#kit/lab4';
 
 export default defineScenario({
   steps: ['D2'],
-  points: 0,
+  points: 1,
   title: 'a follower replies to a read even if no later leader commits its read index.',
   note: '18-replicated-kv#any-server',
   shape: 'story',

@@ -9,7 +9,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['D2'],
-  points: 2,
+  points: 1,
   title: "a follower's reads are never stale and write nothing, however far behind it is.",
   note: '18-replicated-kv#any-server',
   cites: 'Ongaro, dissertation, §6.4',

@@ -7,10 +7,9 @@ import {
   type Plain,
   type TraceEvent,
 } from '#harness';
-import type { Proposed } from '#lab3';
 import type { Operation } from '../../../../../labs/lab4-kv/types.ts';
 import { formatCommand, formatKey, formatOperation, formatValue } from '../../story/labels.ts';
-import { operationsIn, parseClientRequest } from '../../story/wire.ts';
+import { parseClientRequest } from '../../story/wire.ts';
 import type { Evidence } from '../../../../kit/monitor.ts';
 import { cite } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
@@ -42,7 +41,6 @@ export const commitRules = {
       onEvent(event) {
         rules.observeForwarding(event);
         if (event.type === 'probe' && event.name === 'apply') rules.recordApplied(event);
-        if (event.type === 'probe' && event.name === 'proposed') rules.recordProposal(event);
         if (event.type === 'probe' && event.name === 'restore') rules.recordRestore(event);
       },
       onRequestDelivered: (request) => rules.countDelivery(request),
@@ -69,7 +67,6 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   readonly #records = new Map<string, RequestRecord>();
   /** The last entry that each server applied. */
   readonly #lastApplied = new Map<NodeId, TraceEvent & { readonly type: 'probe' }>();
-  readonly #proposals: EventOf<'probe'>[] = [];
   /** The last snapshot that each server restored. */
   readonly #restores = new Map<NodeId, EventOf<'probe'>>();
   /** The first value seen for each pair of key and applied index. */
@@ -87,16 +84,6 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
 
   countDelivery({ operation }: SentRequest): void {
     this.#recordOf(operation).pending++;
-  }
-
-  /** Returns the accepted proposals that contain `operation`, oldest first. */
-  #findProposals(operation: Operation): { event: EventOf<'probe'>; index: number }[] {
-    const id = identifyOperation(operation);
-    return this.#proposals.flatMap((event) => {
-      const { command, where } = event.data as { command: Plain; where: Proposed | null };
-      const holdsIt = operationsIn(command).some((one) => identifyOperation(one) === id);
-      return where && holdsIt ? [{ event, index: where.index }] : [];
-    });
   }
 
   /**
@@ -117,10 +104,6 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
 
   recordApplied(event: TraceEvent & { readonly type: 'probe' }): void {
     this.#lastApplied.set(event.node, event);
-  }
-
-  recordProposal(event: EventOf<'probe'>): void {
-    this.#proposals.push(event);
   }
 
   recordRestore(event: EventOf<'probe'>): void {
@@ -158,7 +141,9 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     if (reply.status !== 'ok' || record.entry || !isChange(operation, reply.answer)) return;
     if (this.facts.isOutdated(request)) return;
     const name = formatOperation(operation);
-    const proposal = this.#findProposals(operation).findLast((one) => one.event.node === server);
+    const proposal = this.facts
+      .findProposals(operation)
+      .findLast((one) => one.event.node === server);
     const text =
       `${server} replied ok to ${describeCall(request)} before the grader saw any server apply ` +
       'it.' +
@@ -179,9 +164,9 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const name = formatOperation(operation);
     const hasRefused = ({ node }: { readonly node: NodeId }): boolean =>
       record.refusals.some(({ request }) => request.server === node);
-    const proposal = this.#findProposals(operation).findLast(
-      (one) => hasRefused(one.event) && one.index === index % LOG_SPAN,
-    );
+    const proposal = this.facts
+      .findProposals(operation)
+      .findLast((one) => hasRefused(one.event) && one.index === index % LOG_SPAN);
     if (proposal) return cite(proposal.event, `proposes ${name} as ${formatEntry(index)}`);
     const forward = record.forwards.find(hasRefused);
     return forward && cite(forward, `forwards ${name} to ${forward.to}`);
@@ -223,6 +208,9 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     const copy = { ...peeked, restore: last?.life === peeked.event.life ? last : undefined };
     if (!other) return void this.#copies.set(place, copy);
     const events = [other, copy].map((one) => cite(one.event, `holds ${formatValue(one.value)}`));
+    const isSameLife = other.server === server && other.event.life === copy.event.life;
+    if (isSameLife && other.restore === copy.restore)
+      return this.report('replicas-agree', server, describeLateChange(other, copy), events);
     const restored = [copy, other].find(({ restore }) => restore)?.restore;
     const text = describeDifference(other, copy);
     if (!restored) return this.report('replicas-agree', server, text, events);
@@ -246,4 +234,13 @@ function describeDifference(first: Copy, { server, applied, key, value }: Copy):
   return first.server === server
     ? `${subject} held ${before} on ${server} the first time, but now it holds ${now}.`
     : `${subject} holds ${before} on ${first.server}, but ${now} on ${server}.`;
+}
+
+/** Describes a server whose data changed although Raft had passed it nothing new. */
+function describeLateChange(first: Copy, { server, applied, key, value }: Copy): string {
+  return (
+    `Raft had applied ${formatEntry(applied)} on ${server}, but key ${formatKey(key)} held ` +
+    `${formatValue(first.value)}, and changed to ${formatValue(value)} only later. A server must ` +
+    'change its data as soon as Raft calls apply or restore, and at no other time.'
+  );
 }

@@ -210,6 +210,14 @@ describe('replicas-agree', () => {
     );
   });
 
+  test('says so if a server executes a command only after Raft has applied it', () => {
+    const run = new HandWrittenKvRun().apply({ operation: put('v1.') });
+    run.peek('n1', null).peek('n1', 'v1.');
+    expect(run.violations[0]?.text).toContain(
+      'on n1, but key x held nothing, and changed to v1 only later. A server must change its data',
+    );
+  });
+
   test('a replica may lag behind, and is empty after a restart', () => {
     const run = new HandWrittenKvRun().apply({ operation: put('v1.') });
     run.apply({ operation: put('v2.') }, ['n1']);

@@ -4,6 +4,4 @@ testCorrectPrograms('lab4', [
   ['4b-one-server', '../../tests/support/odd-programs/needs-another-server.ts'],
   ['4b-slow-network', 'variants/parts-a-to-d/chattiest.ts'],
   ['4d-slow-reads', 'mutants/d2-followers-refuse.ts'],
-  ['4d-index-outlives-leader', 'released'],
-  ['4d-first-after-restart', 'released'],
 ]);

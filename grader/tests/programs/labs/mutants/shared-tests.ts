@@ -36,6 +36,7 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   'lab3 e3-reads-before-its-own-term': /When does a new leader first know/,
   'lab5 c1-deletes-what-is-frozen-again': /replied ok to DeleteShard/,
   'lab4 d2-restore-wakes-no-reader': /to restore a snapshot while the request was waiting/,
+  'lab4 executes-from-a-loop': /as soon as Raft calls apply/,
   'lab5 c2-snapshot-empties-frozen-shard': /g1 answered a repeated FreezeShard .* smaller state/,
   'lab5 d3-always-tells-abort': /But the directory says commit/,
 };
