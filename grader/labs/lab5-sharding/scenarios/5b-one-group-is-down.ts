@@ -33,7 +33,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['B3'],
-  points: 4,
+  points: 3,
   title: 'other shards are served and retries are paced if a group is down during a move.',
   note: '19-sharding#the-three-steps',
   shape: 'story',

@@ -18,7 +18,7 @@ const CASES = {
 export default defineScenario({
   steps: ['B3'],
   earlierStep: 'B1',
-  points: 0,
+  points: 1,
   title: 'a group serves its shards again after all of its servers restart.',
   note: '19-sharding#who-answers',
   shape: 'story',

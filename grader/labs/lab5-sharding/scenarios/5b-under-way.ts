@@ -37,7 +37,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['B3'],
-  points: 4,
+  points: 3,
   title: 'only one group serves a read or write that arrives while its shard moves.',
   note: '19-sharding#who-answers',
   shape: 'story',

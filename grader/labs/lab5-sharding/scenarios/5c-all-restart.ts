@@ -7,7 +7,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['C2'],
-  points: 2,
+  points: 1,
   title: 'a controller finishes a migration after all nodes restart in the middle of it.',
   note: '19-sharding#finish-what-others-began',
   shape: 'story',

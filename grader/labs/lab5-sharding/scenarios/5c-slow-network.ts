@@ -1,10 +1,4 @@
-import {
-  defineScenario,
-  crashMinorities,
-  matchWrites,
-  setRoundTrip,
-  type ShardStory,
-} from '#kit/lab5';
+import { defineScenario, crashMinorities, setRoundTrip } from '#kit/lab5';
 
 /** The corners of the range that the assignment gives for its time limits. */
 const CORNERS = {
@@ -13,12 +7,6 @@ const CORNERS = {
 } as const;
 
 const CASES = {
-  unknownWrite: {
-    seeds: [2],
-    every: 3,
-    shuffle: 'unknown write',
-    name: 'a write to the directory returns unknown',
-  },
   busy: {
     seeds: [3],
     every: 3,
@@ -41,8 +29,7 @@ export default defineScenario({
     const { roundTrip, controllers, missed } = CORNERS[corner];
     story.startCluster({ groups: 3, servers: 3, controllers });
     story.startClients(['c1', 'c2']);
-    if (story.isCase(CASES.unknownWrite)) await joinWithLostReply(story);
-    else await story.join(['g1', 'g2']);
+    await story.join(['g1', 'g2']);
     await story.put('c1');
     // c2 and the other controllers miss these configurations, and those that follow.
     for (let i = 1; i < missed - controllers; i++) await story.move(7, i % 2 ? 'g1' : 'g2');
@@ -59,13 +46,3 @@ export default defineScenario({
     for (const key of ['a', 'd', 'h']) await story.put('c1', { key });
   },
 });
-
-/** Makes k1's `cas` take effect but return `unknown`. The shards must still reach their owners. */
-async function joinWithLostReply(story: ShardStory): Promise<void> {
-  const lost = story.nemesis.drop(matchWrites('k1', 'answered'));
-  const join = story.join(['g1', 'g2']);
-  // This outlasts the default 10-second deadline of the controller's clerk.
-  await story.sleep(11_000);
-  lost.lift();
-  await join;
-}

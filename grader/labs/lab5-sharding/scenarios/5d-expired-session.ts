@@ -2,7 +2,7 @@ import { crowdShard, defineScenario, replaceKeys, transfer } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['D2'],
-  points: 0,
+  points: 1,
   title: 'a clerk releases its locks even if the directory has expired its session.',
   note: '20-transactions#decide-once',
   shape: 'story',

@@ -60,7 +60,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['D2'],
-  points: 2,
+  points: 1,
   title: 'a transaction takes effect once and as recorded, even if a message is lost.',
   note: '20-transactions#decide-once',
   shape: 'story',

@@ -1,11 +1,11 @@
 import {
   defineScenario,
-  isLockedReply,
   onPrepared,
   readKeys,
   runTransactions,
   crashMinorities,
   setRoundTrip,
+  witnessConflict,
 } from '#kit/lab5';
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
@@ -41,7 +41,7 @@ export default defineScenario({
     story.startCluster({ groups: 2, servers: 3, transactions: true });
     story.startClients(RIVALS);
     await story.join(['g1', 'g2']);
-    story.on('send', ({ message }) => story.witness('met', isLockedReply(message)));
+    witnessConflict(story, 'met');
     setRoundTrip(story, story.vary('round trip', [20, 20, 20, 20, 6]));
     if (dice.chance(0.5)) crashMinorities(story);
     if (story.isCase(CASES.burst)) {

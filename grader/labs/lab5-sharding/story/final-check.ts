@@ -151,8 +151,8 @@ class FinalCheck {
     // skip it in transaction scenarios, which restart groups themselves.
     if (!isBareMajority && !story.hasTransactions) {
       const group = { servers: listServers(), key: createKey(shardOf(key)), hasSnapshots: true };
-      // Released assignments let a lagging replica reply `wrong-group` on arrival. If a whole
-      // group restarted from its log, every replica would lag, and no request would reach Raft.
+      // Only `5b-power-failure` restarts a whole group from its log, so that a server that replies
+      // `wrong-group` while it lags loses that scenario's points and no others.
       await varyRecovery(story, { ...group, needsSnapshot: group.servers.length > 1 });
     }
     await deliverLateSteps(story, key, listServers);

@@ -84,6 +84,17 @@ export class LockTracker {
     this.#locks.set(id, { keys, transaction, prepares: new Set(), state: 'requested' });
   }
 
+  /** Whether a transaction has been refused a lock, or is asking for one that a rival holds. */
+  get hasConflict(): boolean {
+    const locks = [...this.#locks.values()];
+    const heldKeys = locks.flatMap(({ state, keys }) => (state === 'held' ? keys : []));
+    return locks.some(
+      ({ state, keys }) =>
+        state === 'refused' ||
+        (state === 'requested' && keys.some((key) => heldKeys.includes(key))),
+    );
+  }
+
   /** Whether the key may have a lock that its own clerk no longer has to release. */
   isAbandoned(key: Key, now: Millis): boolean {
     return [...this.#locks.values()].some(({ keys, transaction, prepares, state }) => {

@@ -169,6 +169,16 @@ export function onPrepared(
   });
 }
 
+/**
+ * Reaches the witness `name` when a transaction runs into a rival's lock. A group may wait for the
+ * lock instead of replying `locked`.
+ */
+export function witnessConflict(story: ShardStory, name: string): void {
+  story.on('send', () => {
+    if (!story.witnessed.has(name)) story.witness(name, story.locks.hasConflict);
+  });
+}
+
 /** Matches a client's directory requests for transaction decisions, or the replies to them. */
 export const matchDecisions = (client: NodeId, what: 'asked' | 'answered'): DatagramFilter =>
   matchCalls(client, what, ({ key }) => key.startsWith(decisionKey('')));

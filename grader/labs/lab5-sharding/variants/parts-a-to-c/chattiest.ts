@@ -1,12 +1,10 @@
 /**
  * A store that is as eager and chatty as the contract permits. Clerks and controllers poll the
- * directory, and controllers also run each other's migrations. In Parts B and C, a server that
- * doesn't serve a request's shard replies `wrong-group` at once, without going through the log.
+ * directory, and controllers also run each other's migrations.
  */
 import type { NodeId } from '#harness';
-import type { ClientRequestArgs } from '#lab4';
 import { startWith } from '../../../../../labs/lab5-sharding/node.ts';
-import { shardOf, type ClientEnv } from '../../../../../labs/lab5-sharding/types.ts';
+import type { ClientEnv } from '../../../../../labs/lab5-sharding/types.ts';
 import { Configs } from '../../../../../solutions/lab5-sharding/configs.ts';
 import { ShardController } from '../../../../../solutions/lab5-sharding/controller.ts';
 import { ShardGroup } from '../../../../../solutions/lab5-sharding/group.ts';
@@ -41,13 +39,7 @@ class MapWatcher extends ShardController {
   }
 }
 
-class EagerGroup extends ShardGroup {
-  protected override async onClientRequest(request: ClientRequestArgs) {
-    const held = this.holdings[shardOf(request.operation.key)];
-    if (!held || held.isFrozen) return { status: 'wrong-group' } as const;
-    return super.onClientRequest(request);
-  }
-
+class ShortIdGroup extends ShardGroup {
   /** Returns a client ID that is unique within its shard, but not across shards. */
   protected override createClientId(index: number, num: number): string {
     return `${num}.${index}`;
@@ -57,7 +49,7 @@ class EagerGroup extends ShardGroup {
 export const start = startWith({
   ...parts,
   createGroup: (env, group, _directory, createRaft) =>
-    new EagerGroup(env, group, createRaft).start(),
+    new ShortIdGroup(env, group, createRaft).start(),
   createClerk: (env, directory) => new PollingClerk(env, directory),
   createTransactionClerk: (env, directory) => new PollingClerk(env, directory),
   createController(env, directory) {

@@ -165,7 +165,7 @@ testAnswers('lab5', [
   },
   {
     step: 'C2',
-    killer: '5c-slow-network',
+    killer: '5c-unknown-write',
     mistake: 'moves no shards if its change is already in the map',
     from: /await this.finishNewest\(\);\s+(const next = .*\n.*)/,
     to: '$1 await this.finishNewest();',

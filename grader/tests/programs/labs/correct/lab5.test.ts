@@ -1,9 +1,6 @@
 import { testCorrectPrograms } from './shared-tests.ts';
 
 testCorrectPrograms('lab5', [
-  ['5b-power-failure', 'variants/parts-a-to-c/chattiest.ts'],
-  ['5b-no-directory', 'released'],
-  ['5c-slow-network', 'released'],
-  ['5d-wide-transactions', 'released'],
-  ['5d-expired-session', 'released'],
+  ['5c-slow-network', 'alternates/watching-controllers/index.ts'],
+  ['5d-wide-transactions', 'variants/part-d/never-waits-with-a-lock.ts'],
 ]);
