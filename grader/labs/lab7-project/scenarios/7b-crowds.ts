@@ -1,3 +1,3 @@
 import { defineWorld } from '#kit/lab7';
 
-export default defineWorld('consensus', 'crowds', { points: 0 });
+export default defineWorld('consensus', 'crowds', { points: 1 });

@@ -1,3 +1,3 @@
 import { defineWorld, listCallCosts } from '#kit/lab7';
 
-export default defineWorld('consensus', 'quiet', { points: 2, costs: listCallCosts('B') });
+export default defineWorld('consensus', 'quiet', { points: 1, costs: listCallCosts('B') });

@@ -35,6 +35,14 @@ const PLOTS = {
   repeatOldValue: ['a partial write repeats an old value', halfDone.repeatOldValue],
   finishOlderWrite: ['a read finds the older of two partial writes', halfDone.finishOlderWrite],
   resumeOlderWrite: ['an older partial write spreads late', halfDone.resumeOlderWrite],
+  outbidHalfDoneWrite: [
+    'a newer write competes with a partial one',
+    varyPlot(
+      halfDone.overwriteHalfDoneWrite,
+      halfDone.acceptInTwoBallots,
+      ({ workload, servers }) => workload === 'consensus' && servers.length === 3,
+    ),
+  ],
   writeAgain: ['a server writes again after a partial write', halfDone.writeAgainWithoutRestart],
   writeAfterRestart: ['a server restarts after a partial write', halfDone.writeAgainAfterRestart],
   raceOnOneServer: ['two writes race on one server', late.raceTwoWrites(1)],

@@ -1,0 +1,3 @@
+import { startWithPace } from '../paced.ts';
+
+export const start = startWithPace({ inbox: 10 });
