@@ -1,5 +1,5 @@
 /**
- * Grades the solutions of Labs 3 and 4 with their jobs moved to loops that poll. `.ci/all` sets
+ * Grades the solutions with their jobs moved to loops that poll. `.ci/all` sets
  * PACE_SALT, which picks the periods and the seeds. The gate has fixed periods, as variants.
  */
 import fs from 'node:fs';
@@ -8,6 +8,7 @@ import { createDice } from '#harness';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { finishGrade, grade } from '../../../../engine/parent/grade.ts';
 import { addCourseFolder } from '../../../../engine/parent/bundle/program-folder.ts';
+import { MIN_POLLING_PERIOD } from '../../../../engine/run/polling.ts';
 import { MAX_POLLING_TIME } from '../../../../labs/lab3-raft/rules/wire/wire.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
 import { openKeepingHost } from '../../../support/open-one-host.ts';
@@ -20,19 +21,32 @@ const dice = createDice(SALT, 'periods');
 /** Picks a period from the upper part of a job's range, where a short wait would show. */
 const upTo = (longest) => dice.integer(Math.ceil(longest / 4), longest);
 
+/** Picks a period from a job's whole range, most often a short one, which makes many events. */
+const fromShortest = (longest) =>
+  Math.round(MIN_POLLING_PERIOD * (longest / MIN_POLLING_PERIOD) ** (dice.uniform() ** 2));
+const pickShort = (longest) =>
+  Object.fromEntries(Object.entries(longest).map(([job, period]) => [job, fromShortest(period)]));
+
 const commit = dice.integer(1, MAX_POLLING_TIME - 1);
 
 const PACES = {
+  lab1: [pickShort({ client: 100, server: 100 })],
+  lab2: [pickShort({ inbox: 20 })],
   lab3: [
     { apply: upTo(MAX_POLLING_TIME) },
     { commit: upTo(MAX_POLLING_TIME) },
     { commit, apply: MAX_POLLING_TIME - commit, send: upTo(50) },
     { election: upTo(100), votes: upTo(30), transfer: upTo(50), read: upTo(100) },
+    pickShort({ commit: 250, apply: 250, send: 50, election: 100, votes: 30, read: 100 }),
   ],
   lab4: [
     { propose: upTo(85), term: upTo(1900), applied: upTo(1000) },
     { result: upTo(85), snapshot: upTo(100), read: upTo(500), retry: upTo(500) },
+    pickShort({ propose: 40, result: 40, term: 1900, snapshot: 100, applied: 250, read: 500 }),
   ],
+  lab5: [pickShort({ inbox: 20 })],
+  lab6: [pickShort({ inbox: 50 })],
+  lab7: [pickShort({ inbox: 50 })],
 };
 
 function writeProgram(lab, pace): string {
@@ -56,7 +70,7 @@ describe.each(Object.keys(PACES).filter((id) => isTested(id)))('%s', (id) => {
   test.each(PACES[id])(`full marks with the salt ${SALT} and the periods %j`, async (pace) => {
     const options = { target: { lab }, entry: writeProgram(lab, pace), salt: SALT, seeds: 4 };
     const { rows } = await finishGrade(
-      grade({ ...options, base: id === 'lab4' ? 'solution' : undefined }, pool),
+      grade({ ...options, base: ['lab4', 'lab5'].includes(id) ? 'solution' : undefined }, pool),
     );
     expect(rows).toHaveLength(pool.suite.length);
     expect(rows.flatMap(describeFailure)).toEqual([]);
