@@ -42,7 +42,7 @@ export default defineScenario({
       `${old} and ${friend} are cut off, and ${old}, the leader, accepts ${own} commands.`,
     );
     const term = story.leaderTerm();
-    nemesis.beginFault({ kind: 'halves', groups: [[old, friend], others] });
+    nemesis.partition([old, friend], others);
     const base = lastIndexOnDisk(story, old);
     await proposeBatch(story, old, own);
     await story.until(() => lastIndexOnDisk(story, friend) >= base + own, 2000);

@@ -20,7 +20,7 @@ export default defineScenario({
     if (dice.chance(0.5)) await story.proposeToLeader();
     await story.sleep(dice.between(0, 100));
     story.note(`${leader} leads, but can reach only ${friend}. More commands are proposed.`);
-    nemesis.beginFault({ kind: 'halves', groups: [[leader, friend], rest] });
+    nemesis.partition([leader, friend], rest);
     const alone = [];
     for (let n = dice.integer(1, 4); n > 0; n--) alone.push(await story.propose(leader));
     await story.sleep(dice.between(200, 1000));

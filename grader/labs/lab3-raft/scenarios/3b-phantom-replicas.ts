@@ -56,13 +56,7 @@ async function replaceTail(story: RaftStory, [s1, s2, s3, s4, s5]: Five): Promis
     'Both servers are partitioned away, and the others put different commands at those ' +
       'indexes.',
   );
-  const cut = nemesis.beginFault({
-    kind: 'halves',
-    groups: [
-      [s1, s2],
-      [s3, s4, s5],
-    ],
-  });
+  const cut = nemesis.partition([s1, s2], [s3, s4, s5]);
   await story.waitForLeader({ above: story.leaderTerm(), among: [s3, s4, s5] });
   await reachAgreement(story, 3);
   cut.end();

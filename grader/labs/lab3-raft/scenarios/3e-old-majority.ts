@@ -33,7 +33,7 @@ export default defineScenario({
     // Unless the leader is a new member, it and `other` are a majority of the original three.
     const other = dice.pick(first.filter((id) => id !== leader));
     const rest = all.filter((id) => id !== leader && id !== other);
-    nemesis.beginFault({ kind: 'halves', groups: [[leader, other], rest] });
+    nemesis.partition([leader, other], rest);
     const above = story.leaderTerm();
     const next = await story.waitForLeader({ above, among: rest, within: 3000 });
     const newer = next === undefined ? undefined : await story.propose(next);

@@ -31,7 +31,7 @@ export default defineScenario({
     await waitForApply(story, entry?.index, [first]);
     const rest = story.otherServers(first, 'n5');
     // The first leader adds n5, and only n5 receives the change.
-    const cut = nemesis.beginFault({ kind: 'halves', groups: [[first, 'n5'], rest] });
+    const cut = nemesis.partition([first, 'n5'], rest);
     // Read the term now: the others may elect a leader before `first` accepts the change.
     const above = story.leaderTerm();
     const noOps = rest.map((id) => withholdNoOp(story, id));
@@ -51,7 +51,7 @@ export default defineScenario({
     const term = story.leaderTerm();
     for (const fault of [cut, away]) fault.end();
     const side = [first, 'n5', fourth];
-    const apart = nemesis.beginFault({ kind: 'halves', groups: [side, [second, third]] });
+    const apart = nemesis.partition(side, [second, third]);
     const back = await story.waitForLeader({ above: term, among: side, within: 2500 });
     story.witness('back', back === first || back === 'n5');
     await story.proposeToLeader();

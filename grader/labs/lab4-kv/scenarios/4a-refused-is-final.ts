@@ -26,7 +26,7 @@ export default defineScenario({
     story.on('send', ({ node, message }) => {
       hasCampaigned ||= node === 'n1' && (message as { method?: string }).method === 'RequestVote';
     });
-    const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
+    const cut = nemesis.partition(['n1'], ['n2', 'n3']);
     lostReplies.lift();
     const next = await story.waitForLeader({ among: ['n2', 'n3'], above: term });
     if (next === undefined) return;

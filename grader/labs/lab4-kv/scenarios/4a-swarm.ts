@@ -43,7 +43,7 @@ export default defineScenario({
     const [only] = leaders;
     if (only && leaders.size === 1) {
       // The partitions were too short for this Raft to elect a new leader, so add a longer one.
-      story.nemesis.beginFault({ kind: 'halves', groups: [[only], story.otherServers(only)] });
+      story.nemesis.partition([only], story.otherServers(only));
       await askWhile(() => leaders.size === 1 && story.now() < until + 4000);
     }
   },

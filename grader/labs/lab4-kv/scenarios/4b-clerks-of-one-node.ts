@@ -40,7 +40,7 @@ async function retryAfterUnknown(story: KvStory): Promise<void> {
   const old = await story.waitForLeader();
   if (old === undefined) return;
   const others = story.otherServers(old);
-  const cut = story.nemesis.beginFault({ kind: 'halves', groups: [[old], others] });
+  const cut = story.nemesis.partition([old], others);
   await story.waitForLeader({ among: others, above: story.leaderTerm() });
   // Use a cas that fails, because before step B3 a retried write may be executed twice.
   const call = story.cas('c2', 'other');

@@ -32,7 +32,7 @@ export default defineScenario({
  */
 async function readWhileDeposed(story: KvStory, old: NodeId): Promise<NodeId | undefined> {
   const others = story.otherServers(old);
-  const cut = story.nemesis.beginFault({ kind: 'halves', groups: [[old], others] });
+  const cut = story.nemesis.partition([old], others);
   const next = await story.waitForLeader({ among: others, above: story.leaderTerm() });
   // Use a read, because before step B3 a retried write may be executed twice.
   const read = story.get('c1');

@@ -27,7 +27,7 @@ export default defineScenario({
       const clients = dice.shuffled(story.clientIds);
       const minority = [leader, ...others.slice(0, 1), ...clients.slice(0, 1)];
       const majority = [...others.slice(1), ...clients.slice(1)];
-      const cut = nemesis.beginFault({ kind: 'halves', groups: [minority, majority] });
+      const cut = nemesis.partition(minority, majority);
       const since = story.now();
       const next = await story.waitForLeader({ among: others.slice(1), above: story.leaderTerm() });
       await story.sleep(dice.between(50, 250));

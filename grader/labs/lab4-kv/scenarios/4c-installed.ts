@@ -34,7 +34,7 @@ export default defineScenario({
       await story.waitForProgress(() =>
         ['n2', 'n3'].every((id) => lastIndexOnDisk(story, id) > before),
       );
-    const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
+    const cut = nemesis.partition(['n1'], ['n2', 'n3']);
     lostReplies.lift();
     // n1 can't commit this call, so c1 retries at a different server.
     await story.call('c1', pickOperation(story, first));

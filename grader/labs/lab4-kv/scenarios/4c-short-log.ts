@@ -109,7 +109,7 @@ export default defineScenario({
     const [away = ''] = isLeaderAway ? [leader] : story.otherServers(leader);
     for (let i = 0; i < 7; i++) await story.put('c1', { key: `k${i}` });
     const cut = isLeaderAway
-      ? nemesis.beginFault({ kind: 'halves', groups: [[away], story.otherServers(away)] })
+      ? nemesis.partition([away], story.otherServers(away))
       : nemesis.isolate(away);
     // A snapshot will skip this request's index, and the request still needs a reply.
     const waiting = isLeaderAway && story.askGet('c1', away, 8000);

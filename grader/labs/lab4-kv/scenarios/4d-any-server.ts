@@ -69,7 +69,7 @@ async function readWithFollowerDown(story: KvStory): Promise<void> {
 async function readInMinority(story: KvStory): Promise<void> {
   const old = story.leader() ?? 'n1';
   const [reader = 'n2', ...majority] = story.otherServers(old);
-  story.nemesis.beginFault({ kind: 'halves', groups: [[old, reader], majority] });
+  story.nemesis.partition([old, reader], majority);
   const next = await story.waitForLeader({ among: majority, above: story.leaderTerm() });
   if (next === undefined) return;
   await story.askPut('c1', next);

@@ -16,7 +16,7 @@ export default defineScenario({
     if (!(await story.makeLeader('n1'))) return;
     await story.askPut('c1', 'n1');
     await story.askGet('c1', 'n1');
-    const cut = nemesis.beginFault({ kind: 'halves', groups: [['n1'], ['n2', 'n3']] });
+    const cut = nemesis.partition(['n1'], ['n2', 'n3']);
     const next = await story.waitForLeader({ among: ['n2', 'n3'], above: story.leaderTerm() });
     if (next === undefined) return;
     const written = await story.askPut('c2', next);

@@ -36,7 +36,7 @@ export default defineScenario({
     // digits and it may or may not have a snapshot. c3 makes no calls yet.
     for (let i = dice.pick([3, 6, 35]); i > 0; i--) await write(dice.pick(['c1', 'c2']));
     await waitForApply(story, story.lastApplied('n1'));
-    nemesis.beginFault({ kind: 'halves', groups: [['n3'], ['n1', 'n2']] });
+    nemesis.partition(['n3'], ['n1', 'n2']);
     if (dice.chance(0.3)) {
       story.crash('n3');
       story.restart('n3');

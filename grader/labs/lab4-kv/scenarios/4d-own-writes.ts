@@ -42,7 +42,7 @@ export default defineScenario({
     if (story.isCase(CASES.manyReads))
       for (let i = 0; i < 20; i++) await story.get('c1', SESSION_READ);
     await catchUp();
-    const away = nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
+    const away = nemesis.partition(['n3'], others);
     await story.put('c2');
     story.witness('minority', await readAt(story, 'n3'));
     if (hasNewClerk) await readAt(story, 'n3', SESSION_READ, 'c3');
@@ -55,13 +55,13 @@ export default defineScenario({
     away.end();
     await catchUp();
     // Repeat the test with a value that c1 has written itself.
-    nemesis.beginFault({ kind: 'halves', groups: [['n3'], others] });
+    nemesis.partition(['n3'], others);
     await story.put('c1');
     await readAt(story, 'n3');
     if (!story.isCase(CASES.isolatedLeader)) return;
     // A leader needs no majority for a session read either.
     const leader = story.leader() ?? 'n1';
-    nemesis.beginFault({ kind: 'halves', groups: [[leader], story.otherServers(leader)] });
+    nemesis.partition([leader], story.otherServers(leader));
     await readAt(story, leader);
   },
 });

@@ -254,7 +254,7 @@ export class GossipStory extends Story {
 
   /** Blocks all messages between two groups. */
   partition(side: readonly NodeId[], otherSide: readonly NodeId[]): OngoingFault {
-    return this.nemesis.beginFault({ kind: 'halves', groups: [side, otherSide] });
+    return this.nemesis.partition(side, otherSide);
   }
 
   /** Crashes a replica and restarts it 20 ms later. */
