@@ -110,6 +110,14 @@ test('a rebuilt autograder keeps its salt, and no other file is replaced', async
   await expect(build('short.zip', { salt: 'abc' })).rejects.toThrow('could guess this salt');
 });
 
+test("a budget must fit in Gradescope's longest timeout", async () => {
+  const build = (budget: string) =>
+    gradescopeCommand({ words: ['lab1a', inBox(`${budget}.zip`)], flags: { budget } });
+  await expect(build('40m')).rejects.toThrow('Use at most 39m.');
+  expect(fs.existsSync(inBox('40m.zip'))).toBe(false);
+  expect(await build('39m')).toBe(0);
+});
+
 test('an autograder accepts --base solution, but no path', async () => {
   const build = (lab: string, base: string) =>
     gradescopeCommand({ words: [lab, inBox('base.zip')], flags: { base } });

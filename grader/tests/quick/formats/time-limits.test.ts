@@ -6,6 +6,7 @@ test.each([
   [60, 9, 10],
   [61, 19, 20],
   [200, 39, 40],
+  [300, 39, 40],
 ])('%i scenarios get a budget of %i minutes, and a timeout of %i', (count, budget, timeout) => {
   expect([chooseBudget(count), chooseTimeout(budget)]).toEqual([budget, timeout]);
 });
