@@ -273,7 +273,7 @@ test('when grading all labs, a started lab is suggested first', () => {
   const next = findNextLab(grades, undefined);
   expect(next).toBe(grades[1]);
   expect(totalLines(grades, next, style)).toEqual([
-    'Total                        8/58',
+    'Total                        8/62',
     '',
     'Next: npm run grade lab1b shows what fails in part B of RPC.',
   ]);
