@@ -16,7 +16,7 @@ const COPIED = ['grader', 'labs', 'solutions', 'package.json', 'tsconfig.json', 
 function followAssignment(course: string, lab: Lab): void {
   const inLab = (file = ''): string => path.join(course, 'labs', lab.folder, file);
   const readme = fs.readFileSync(inLab('README.md'), 'utf8');
-  const [section = ''] = /### Starting from the interface[^]*?\n## /.exec(readme) ?? [];
+  const [section = ''] = /## Starting from the interface[^]*?\n## /.exec(readme) ?? [];
   const deleted = /delete [^(]*/.exec(section)?.[0].match(/\w+\.ts/g) ?? [];
   const shown = [...section.matchAll(/```ts\n(\/\/ (\S+)\n[^]*?)```/g)];
   for (const file of deleted) fs.rmSync(inLab(file));
