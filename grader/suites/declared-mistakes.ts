@@ -1,6 +1,7 @@
 /** Finds the mistakes in a suite that show without running it. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { formatCommand } from '../course/format-command.ts';
 import { findUnreachedCases } from '../kit/cases.ts';
 import { countDefaultSeeds, type SuiteEntry } from '../engine/parent/scenarios/choose-scenarios.ts';
 import type { CustomSuite } from './custom-suite.ts';
@@ -53,11 +54,12 @@ const findRepeatedRules = ({ kit, customRules }: CustomSuite): string[] =>
 /** Finds a scenario's unknown rule IDs, and the cases that its default seeds never run. */
 function findInScenario({ folder, kit, lab }: CustomSuite, entry: SuiteEntry): string[] {
   const { file, scenario } = entry;
+  const explain = formatCommand(`explain ${lab.id}`);
   const unknownRules = (['extraRules', 'ignoredRules'] as const).flatMap((field) =>
     [scenario[field] ?? []]
       .flat()
       .filter((id) => !kit.rules.rules.some((rule) => rule.id === id))
-      .map((id) => `${field}: there is no rule ${id}. To list them, run npm run explain ${lab.id}`),
+      .map((id) => `${field}: there is no rule ${id}. To list them, run ${explain}`),
   );
   const cases = findUnreachedCases(scenario.cases, countDefaultSeeds(lab, scenario));
   return [...unknownRules, ...cases].map((text) => `${formatPlace(folder, file)}: ${text}`);

@@ -1,4 +1,5 @@
 /** The quick check that `class`, `gradescope` and `init` run before they write anything. */
+import { formatCommand } from '../course/format-command.ts';
 import { displayPath, gradingFolder } from '../course/paths.ts';
 import type { Lab } from '../kit/manifest.ts';
 import { quoteForShell } from '../util/quote-for-shell.ts';
@@ -12,7 +13,7 @@ function describeMistakes(tests: CustomSuite | Lab, mistakes: readonly string[])
   if (!('manifest' in tests))
     return [`The tests in ${displayPath(gradingFolder(tests))} can't be used:`, ...lines];
   const folder = displayPath(tests.folder) || '.';
-  const details = `For details, run: npm run suite check ${quoteForShell(folder)}`;
+  const details = `For details, run: ${formatCommand(`suite check ${quoteForShell(folder)}`)}`;
   return [`The suite ${folder} can't be used:`, ...lines, details];
 }
 

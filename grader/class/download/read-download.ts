@@ -1,6 +1,7 @@
 /** Reads the submissions in a platform's download. They are matched to students later. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { formatCommand } from '../../course/format-command.ts';
 import { listLabFiles } from '../../engine/parent/submission/dependency-labs.ts';
 import { UsageError } from '../../util/usage-error.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
@@ -183,7 +184,8 @@ function explainOther(named: NamedItem, options: DownloadOptions): OtherFile | u
   const { item, sender, attempt, upload } = named;
   const other = (why: string): OtherFile => ({ path: item.path, why });
   if (isClutter(item.name)) return other('Created by an operating system or editor.');
-  if (options.ownFiles?.includes(item.file ?? '')) return other('Used by npm run class.');
+  if (options.ownFiles?.includes(item.file ?? ''))
+    return other(`Used by ${formatCommand('class')}.`);
   const names = [item.path, item.name, stripArchiveExtension(item.name), attempt, sender.key];
   if (names.some((name) => options.isIgnored?.(name))) return other(IGNORED);
   if (sender.platform || upload !== '' || item.kind !== 'file' || isArchive(item)) return undefined;

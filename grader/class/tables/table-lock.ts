@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { formatCommand } from '../../course/format-command.ts';
 import { UsageError } from '../../util/usage-error.ts';
 import { explainFailedWrite, type ClassFiles } from './class-files.ts';
 
@@ -109,8 +110,8 @@ export async function lockTable({ table, lock: folder }: ClassFiles): Promise<Ta
     fs.rmSync(file, { force: true });
     if (await isAlive(rival))
       throw new UsageError(
-        `Another run of npm run class (process ${rival.pid} on ${rival.host}) is writing ` +
-          `${table}. Wait for it to finish, then rerun the command.`,
+        `Another run of ${formatCommand('class')} (process ${rival.pid} on ${rival.host}) is ` +
+          `writing ${table}. Wait for it to finish, then rerun the command.`,
       );
     explainFailedWrite(table, () => fs.rmSync(rival.file, { force: true }));
   }

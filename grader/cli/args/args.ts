@@ -3,6 +3,7 @@
  * commander. Our own code resolves lab and scenario names, and suggests corrections.
  */
 import { parseArgs } from 'node:util';
+import { formatCommand } from '../../course/format-command.ts';
 import { UsageError } from '../../util/usage-error.ts';
 import {
   COMMANDS,
@@ -92,12 +93,13 @@ function describeFlagError(command: CommandName, typed: OptionToken): string | u
 function describeUnknownFlag(command: string, typed: string): string {
   const names = listFlags(command).map((flag) => `--${flag}`);
   const others = Object.keys(COMMANDS).filter((one) => listFlags(one).includes(typed.slice(2)));
+  const own = formatCommand(command);
   const none =
     others.length > 0
-      ? `${typed} is a flag of npm run ${others.join(' or ')}, not of npm run ${command}.`
+      ? `${typed} is a flag of ${formatCommand(others.join(' or '))}, not of ${own}.`
       : `Unknown flag ${typed}.`;
   const has = names.length > 0 ? `has: ${names.join(' ')}` : 'takes no flags.';
-  return none + (didYouMean(typed, names) || ` npm run ${command} ${has}`);
+  return none + (didYouMean(typed, names) || ` ${own} ${has}`);
 }
 
 /** Returns the positional argument, if any. @throws UsageError if there is more than one */
@@ -112,7 +114,6 @@ export function readSingleName(
   // `known` lists parts, such as `lab3a`, but not their steps.
   const isStep = /^lab\d[a-z]\d$/.test(joined) && known.includes(joined.slice(0, -1));
   const meantWord = isStep ? joined : (findNearest(words.join(' '), known) ?? words[0]);
-  throw new UsageError(
-    `npm run ${command} takes only one argument. Try: npm run ${command} ${meantWord}`,
-  );
+  const meant = formatCommand(`${command} ${meantWord}`);
+  throw new UsageError(`${formatCommand(command)} takes only one argument. Try: ${meant}`);
 }

@@ -1,3 +1,4 @@
+import { formatCommand } from '../../course/format-command.ts';
 import type { CommandDeclaration, Conflict } from '../declarations/declare-command.ts';
 
 function describeConflict(conflict: Conflict, typed: readonly string[]): string | undefined {
@@ -23,7 +24,9 @@ export function findConflict(
   if (first !== undefined && positionalError !== undefined) return positionalError;
   const taken = Object.entries(tasks).find(([task]) => task === first)?.[1];
   const wrong = taken && flags.find((flag) => !taken.includes(flag));
-  if (taken && wrong)
-    return `--${wrong} is only for grading: npm run ${name} ${first} ${describeTakenFlags(taken)}.`;
+  if (taken && wrong) {
+    const command = formatCommand(`${name} ${first}`);
+    return `--${wrong} is only for grading: ${command} ${describeTakenFlags(taken)}.`;
+  }
   return conflicts.map((one) => describeConflict(one, flags)).find(Boolean);
 }

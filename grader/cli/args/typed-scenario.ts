@@ -1,5 +1,6 @@
 /** Resolves a scenario ID from the command line, so that all commands know the same scenarios. */
 import { UsageError } from '../../util/usage-error.ts';
+import { formatCommand } from '../../course/format-command.ts';
 import { studentEntry } from '../../course/paths.ts';
 import { findCurrentLab } from '../../practice/saved/grade-reports.ts';
 import { readSecondLookSeeds } from '../../practice/saved/saved-failures.ts';
@@ -36,8 +37,9 @@ export const describeUnknownScenario = (id: string, labs: readonly Lab[] = LABS)
 /** Says how to run an unscored scenario, on the seed that failed in a second look, if any. */
 export function describeUnscored({ id, lab }: TypedScenario): string {
   const seed = readSecondLookSeeds({ lab, entry: studentEntry(lab), base: undefined })[id];
-  const flags = seed === undefined ? '' : ` -- --seed ${seed}`;
-  return `${id} isn't scored, so grading leaves it out. To run it: npm run replay ${id}${flags}`;
+  const flags = seed === undefined ? '' : `--seed ${seed}`;
+  const command = formatCommand(`replay ${id}`, flags);
+  return `${id} isn't scored, so grading leaves it out. To run it: ${command}`;
 }
 
 /** @throws UsageError that names the scenario's lab or the closest ID, or else lists all IDs */

@@ -1,4 +1,5 @@
 /** Keeps other people's code out of the commands that run a program without the sandbox. */
+import { formatCommand } from '../../course/format-command.ts';
 import { resolveDisplayPath } from '../../course/paths.ts';
 import type { Lab } from '../../labs/index.ts';
 import { UsageError } from '../../util/usage-error.ts';
@@ -13,8 +14,8 @@ function assertTrusted(lab: Lab, typed: string, file: string, flags: TrustFlags)
   throw new UsageError(
     `${typed} is outside labs/, and this command would run it without the sandbox, where it ` +
       'could read and change your files.\n' +
-      `If it is someone else's code, use npm run grade ${lab.id} or npm run replay, which are ` +
-      'sandboxed. If you wrote it, add --trust.',
+      `If it is someone else's code, use ${formatCommand(`grade ${lab.id}`)} or ` +
+      `${formatCommand('replay')}, which are sandboxed. If you wrote it, add --trust.`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { formatCommand } from '../../course/format-command.ts';
 import { readSingleName } from '../args/args.ts';
 import { resolveAssignment } from '../args/assignment.ts';
 import { UsageError } from '../../util/usage-error.ts';
@@ -91,6 +92,6 @@ function explanationLines(
   if (verdict !== undefined) return [style.bold(word), ...wrapText(verdict, style.width, '  ')];
   throw new UsageError(
     `There is no rule "${word}".${didYouMean(word, ids)} To list a lab's rules, run: ` +
-      'npm run explain lab1',
+      formatCommand('explain lab1'),
   );
 }

@@ -1,6 +1,7 @@
 import { exploreScenario, type Exploration } from '../../practice/debug/explore-scenario.ts';
 import { programFlags } from '../../engine/parent/submission/program-flags.ts';
 import { BundleError } from '../../engine/parent/bundle/bundle-submission.ts';
+import { formatCommand } from '../../course/format-command.ts';
 import { studentEntry } from '../../course/paths.ts';
 import { loadKit } from '../../labs/run-scenario.ts';
 import { readStepRecord, type StepRecord } from '../../practice/saved/step-record.ts';
@@ -35,7 +36,7 @@ export function describeExploration(
   flags: readonly string[] = [],
 ): string {
   const { doesPass, faultCount, faultsPerPlan, planCount, shorter = [], failure } = found;
-  const command = [`npm run grade ${id}`, ...(flags.length > 0 ? ['--', ...flags] : [])].join(' ');
+  const command = formatCommand(`grade ${id}`, flags.join(' '));
   if (!doesPass) return `${id} does not pass yet, so nothing was explored. Run: ${command}`;
   if (faultCount === 0) return `${id} sends no messages, so there are no faults to inject.`;
   const ways = `This scenario has ${formatCount(faultCount)} possible faults`;
@@ -74,7 +75,9 @@ function failureSection(found: Exploration, kit: LabKit, style: TerminalStyle): 
 export async function exploreCommand({ words, flags }: CommandLine<'explore'>): Promise<number> {
   const id = readSingleName('explore', words, listScenarioIds());
   if (id === undefined)
-    throw new UsageError('Specify a scenario, for example: npm run explore 3a-one-vote');
+    throw new UsageError(
+      `Specify a scenario, for example: ${formatCommand('explore 3a-one-vote')}`,
+    );
   const scenario = findScenario(id);
   if (!scenario) throw new UsageError(describeUnknownScenario(id));
   if (scenario.kind === 'unscored')

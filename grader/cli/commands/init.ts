@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { quoteForShell } from '../../util/quote-for-shell.ts';
 import { UsageError } from '../../util/usage-error.ts';
+import { formatCommand, formatFlags } from '../../course/format-command.ts';
 import { ROOT } from '../../course/paths.ts';
 import { findCurrentLab } from '../../practice/saved/grade-reports.ts';
 import { describeWriteError } from '../../util/write-errors.ts';
@@ -80,7 +81,7 @@ function assertFreeFolder(folder: string, typed: string): void {
     throw new UsageError(
       `${typed} is already a workspace, so nothing was changed. Use the update command.\n` +
         `To release a lab or an edit, run init with a new folder, such as ../next, and then:\n` +
-        `  npm run update ../next -- --into ${quoteForShell(typed)}`,
+        `  ${formatCommand('update ../next', `--into ${quoteForShell(typed)}`)}`,
     );
   if (!listWrittenNames(folder).every(isHarmless))
     throw new UsageError(`${typed} is not empty. Choose a new or empty folder.`);
@@ -96,7 +97,8 @@ function assertSameChoices(folder: string, typed: string, choices: WorkspaceChoi
     [
       `The last commit in ${typed} is a handout with other options, so nothing was written.`,
       ...changes.map(describeChangedChoice),
-      'To change its options, restore its files, and release with npm run update -- --into.',
+      'To change its options, restore its files, and release with ' +
+        `${formatCommand('update', '--into')}.`,
     ].join('\n'),
   );
 }
@@ -131,7 +133,8 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
   const [typed, ...others] = words;
   if (!typed || others.length > 0)
     throw new UsageError(
-      'Specify one new folder: npm run init ../my-labs. To choose labs, add: -- --labs lab1,lab3',
+      `Specify one new folder: ${formatCommand('init ../my-labs')}. ` +
+        `To choose labs, add: ${formatFlags('--labs lab1,lab3')}`,
     );
   const folder = path.resolve(process.env['INIT_CWD'] ?? '.', typed);
   if (tryWriting(typed, () => finishWorkspace(folder))) {

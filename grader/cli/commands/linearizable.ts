@@ -1,5 +1,6 @@
 import path from 'node:path';
 import type { StoreOperation, Verdict } from '#harness';
+import { formatCommand } from '../../course/format-command.ts';
 import { escapeControlChars } from '../../util/escape-control-chars.ts';
 import { UsageError } from '../../util/usage-error.ts';
 import { fuzzChecker } from '../../tools/linearizability/fuzz.ts';
@@ -146,7 +147,7 @@ export function linearizableCommand({
   const histories = flags.fuzz;
   if (words.length === 0 && histories === undefined)
     throw new UsageError(
-      'Specify a history file or a folder of histories: npm run linearizable FILE',
+      `Specify a history file or a folder of histories: ${formatCommand('linearizable FILE')}`,
     );
   const files = words.flatMap((word) => listHistoryFiles(resolveTypedPath(word)));
   const codes = checkFiles(files, readOptions(flags));

@@ -30,7 +30,7 @@ export type CommandDeclaration<Flag extends string = string> = {
    * - `program`: a student's labs, or a program named on the command line
    */
   readonly needs?: 'clone' | 'sources' | 'labs' | 'program';
-  /** Example arguments for `npm run COMMAND`, each with a description. */
+  /** Example arguments, each with a description. `-- ` separates the words from the flags. */
   readonly examples: readonly (readonly [typed: string, effect: string])[];
   /** Additional help text, such as the description of a file format. */
   readonly details?: readonly string[];

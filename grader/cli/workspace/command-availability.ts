@@ -2,22 +2,18 @@
  * Checks that a command can run in this installation. Some commands need a git clone or a student
  * workspace, and don't work with the npm package alone.
  */
-import fs from 'node:fs';
-import path from 'node:path';
 import { UsageError } from '../../util/usage-error.ts';
+import { formatCommand } from '../../course/format-command.ts';
 import { hasSolution } from '../../course/course-sources.ts';
 import { HANDOUT } from '../../course/install/handout.ts';
-import { isInstalledCourse, RECORD_FILE } from '../../course/install/places.mjs';
+import { isInstalledCourse } from '../../course/install/places.mjs';
+import { isOutsideWorkspace } from '../../course/package-command.ts';
 import { ROOT, WORKSPACE } from '../../course/paths.ts';
 import { LABS } from '../../labs/index.ts';
 import { type CommandName, COMMANDS } from '../declarations/index.ts';
 
 export const NO_SOLUTIONS =
   'Your instructor has left the solutions and debriefs out of this course.';
-
-/** Whether the installed command is being run from a folder that isn't a workspace. */
-export const isOutsideWorkspace = (): boolean =>
-  ROOT !== WORKSPACE && !fs.existsSync(path.join(WORKSPACE, RECORD_FILE));
 
 /** Whether this copy of the course supports the command, regardless of the current folder. */
 export function isOffered(name: CommandName): boolean {
@@ -41,6 +37,6 @@ export function assertCommandAvailable(name: CommandName, flags: object): void {
   if ((needsProgram || needs === 'labs') && isOutsideWorkspace())
     throw new UsageError(
       `${WORKSPACE} is not a workspace. Change to your workspace, or create one: ` +
-        'partial-failure init DIR',
+        formatCommand('init DIR'),
     );
 }

@@ -1,3 +1,4 @@
+import { formatCommand } from '../../course/format-command.ts';
 import type { Grade } from '../../engine/parent/score/grade-result.ts';
 import { sumScores, type PartScore } from '../../engine/parent/score/score.ts';
 import type { Lab } from '../../labs/index.ts';
@@ -67,12 +68,14 @@ function nextLines(
   const unproven = grades.find(({ hasTooFewSeeds }) => hasTooFewSeeds);
   if (!here) return unproven ? fewSeedsLines(unproven.result.lab) : ['All labs are complete.'];
   const { lab, buildErrors } = here.result;
-  if (buildErrors) return [`Next: npm run grade ${lab.id} shows why your code can't be loaded.`];
+  const formatGrade = (target: string): string =>
+    formatCommand(`grade ${target}`, '', style.commandPrefix);
+  if (buildErrors) return [`Next: ${formatGrade(lab.id)} shows why your code can't be loaded.`];
   const { next } = computeGradeStatus(here);
   if (next?.lastResult !== 'failure') return nextStepLines(here, style);
   const { id } = next.part;
   const target = lab.id + id.toLowerCase();
-  return [`Next: npm run grade ${target} shows what fails in part ${id} of ${lab.title}.`];
+  return [`Next: ${formatGrade(target)} shows what fails in part ${id} of ${lab.title}.`];
 }
 
 /** Formats the overview's footer: the total score, and what to do next. */

@@ -1,5 +1,6 @@
 /** Shows what a program printed with `console` or `env.trace`. */
 import type { TraceEvent } from '#harness';
+import { formatCommand } from '../../course/format-command.ts';
 import { formatDetails } from '../../../labs/harness/timeline/describe.ts';
 import { makePrintable, wrapText as wrapColumns } from '../../../labs/harness/timeline/text.ts';
 import type { FailureDetails } from '../../engine/parent/score/score.ts';
@@ -70,7 +71,9 @@ export function lastPrintLines(failure: FailureDetails, style: TerminalStyle): s
   if (shown.length === 0) return [];
   const title = isPartial ? 'Some printed lines' : 'Last printed lines';
   const who = node === undefined ? '' : ` of ${node}`;
-  const command = failure.savedPath ? `npm run replay ${failure.savedPath}` : failure.replay;
+  const command = failure.savedPath
+    ? formatCommand(`replay ${failure.savedPath}`, '', style.commandPrefix)
+    : failure.replay;
   return [
     `  ${title}${who}:`,
     ...shown.flatMap((print) => printRow(print, style)),

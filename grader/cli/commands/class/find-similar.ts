@@ -1,3 +1,4 @@
+import { formatCommand } from '../../../course/format-command.ts';
 import { readSingleName } from '../../args/args.ts';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { UsageError } from '../../../util/usage-error.ts';
@@ -82,7 +83,7 @@ function readTarget(words: readonly string[], flags: Flags<'class'>): GradeTarge
   const name = readSingleName('class', words, []);
   const [target] = readTargets(name === undefined ? [] : [name], flags);
   if (!target || (words.length === 0 && flags.only === undefined))
-    throw new UsageError('Specify a lab: npm run class similar SUBMISSIONS/ lab1');
+    throw new UsageError(`Specify a lab: ${formatCommand('class similar SUBMISSIONS/ lab1')}`);
   if (target.pieces) throw new UsageError('Specify a lab or a single part, such as lab3a.');
   return target;
 }

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { formatCommand } from '../../../course/format-command.ts';
 import { parseSum, targetNames } from '../../args/targets.ts';
 import {
   assertScenarioIsGraded,
@@ -39,7 +40,9 @@ export type ClassSources = {
 /** Resolves the path of the submissions folder or archive. @throws UsageError */
 export function findDownload(typed: string | undefined): string {
   if (typed === undefined)
-    throw new UsageError('Specify the submissions folder: npm run class -- SUBMISSIONS/');
+    throw new UsageError(
+      `Specify the submissions folder: ${formatCommand('class', 'SUBMISSIONS/')}`,
+    );
   const file = resolveTypedPath(typed);
   if (!fs.existsSync(file)) throw new UsageError(`There is no folder or archive ${typed}.`);
   if (fs.statSync(file).isDirectory() || stripArchiveExtension(file) !== file) return file;
@@ -175,5 +178,7 @@ export function findDecisions(
 export function openTable(typed: string): { files: ClassFiles; journal: Journal } {
   const files = nameClassFiles(resolveTypedPath(typed));
   if (fs.existsSync(files.journal)) return { files, journal: new Journal(files.journal) };
-  throw new UsageError(`Can't find ${files.journal}, which npm run class writes next to ${typed}.`);
+  throw new UsageError(
+    `Can't find ${files.journal}, which ${formatCommand('class')} writes next to ${typed}.`,
+  );
 }

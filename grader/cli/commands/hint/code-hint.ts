@@ -1,5 +1,6 @@
 /** Builds the first hint for a rule violation, which shows the student's code that led to it. */
 import { BundleError } from '../../../engine/parent/bundle/bundle-submission.ts';
+import { appendFlag, formatCommand } from '../../../course/format-command.ts';
 import { studentEntry } from '../../../course/paths.ts';
 import { SavedFailureError } from '../../../practice/saved/failure-format.ts';
 import { readSuite } from '../../../engine/parent/scenarios/suite.ts';
@@ -14,12 +15,12 @@ import type { StepTopic } from './hint-topic.ts';
 /** Returns the hint's lines, or [] if no code ran. If the run can't be replayed, they say why. */
 export async function findCodeHint(topic: StepTopic, style: TerminalStyle): Promise<string[]> {
   const { lab, scenario, failure } = topic;
-  const { rule, capsule, replay: command = `npm run replay ${scenario}` } = failure ?? {};
+  const { rule, capsule, replay: command = formatCommand(`replay ${scenario}`) } = failure ?? {};
   const say = (...texts: string[]): string[] =>
     texts.flatMap((text) => wrapText(text, style.width, '  '));
   const noRun = say(
     "This failure wasn't saved. To see your code in the full run:",
-    `${command}${command.includes(' -- ') ? '' : ' --'} --code`,
+    appendFlag(command, '--code'),
   );
   if (capsule === undefined) return noRun;
   try {
@@ -33,7 +34,7 @@ export async function findCodeHint(topic: StepTopic, style: TerminalStyle): Prom
       return say(`Your code has changed, and this run now ${change}. Grade again.`);
     }
     if (!recording) return say(describeNoCode(whyNoRecording), `See the full run: ${command}`);
-    const more = say(`More code: npm run replay ${capsule} -- --code`);
+    const more = say(`More code: ${formatCommand(`replay ${capsule}`, '--code')}`);
     // If the scenario tests an earlier step, recent edits would only distract.
     const findChanges =
       options.entry === studentEntry(lab) && topic.earlierStep === undefined

@@ -1,4 +1,5 @@
 /** Chooses a hint's topic from the last grading run, without side effects. */
+import { formatCommand } from '../../../course/format-command.ts';
 import type { GradeReport } from '../../../practice/saved/grade-reports.ts';
 import type { Verdict } from '../../../engine/parent/score/score.ts';
 import { listRemainingRows } from '../../../engine/parent/score/remaining-rows.ts';
@@ -37,7 +38,7 @@ export const describeUnclaimed = (step: string, unclaimed: UnclaimedFaults): str
   `Step ${step} is not claimed. To try it, ${formatClaimAdvice(unclaimed)}.`;
 
 export const describeStepCommand = (lab: Lab, step: string): string =>
-  `To grade step ${step}: npm run grade ${lab.id}${step.toLowerCase()}`;
+  `To grade step ${step}: ${formatCommand(`grade ${lab.id}${step.toLowerCase()}`)}`;
 
 /** The hints for a step that may be unstarted open with the same sentences as its report. */
 export const createUnstartedTopic = (lab: Lab, step: string, report: GradeReport): StepTopic => ({

@@ -1,3 +1,4 @@
+import { formatCommand } from '../../../course/format-command.ts';
 import { JOURNAL, readJournal, writeInJournal } from './journal-file.ts';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { createPrinter } from '../../terminal/printer.ts';
@@ -10,9 +11,13 @@ export function journalCommand({ words }: CommandLine<'journal'>): Promise<numbe
   const isAnswer = /[^\s.…]/.test(sentence);
   if (isAnswer) writeInJournal(sentence);
   const lines = readJournal();
-  if (isAnswer) print(`Saved to ${JOURNAL}. To read your journal, run: npm run journal`);
+  if (isAnswer)
+    print(`Saved to ${JOURNAL}. To read your journal, run: ${formatCommand('journal')}`);
   else if (lines.length === 0)
-    print('Your journal is empty. To add a note, run: npm run journal "It forgot its vote."');
+    print(
+      'Your journal is empty. To add a note, run: ' +
+        formatCommand('journal "It forgot its vote."'),
+    );
   else print(...lines);
   return Promise.resolve(0);
 }

@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '../../../util/usage-error.ts';
 import { isInside } from '../../../util/find-file.ts';
+import { formatCommand, formatFlags } from '../../../course/format-command.ts';
 import { ROOT, WORKSPACE } from '../../../course/paths.ts';
 import { describeWriteError } from '../../../util/write-errors.ts';
 import { writeFileAtomic } from '../../../util/write-file-atomic.ts';
@@ -72,7 +73,8 @@ function adviseOnEdits({ addedLabs = [], mergeableCommit }: CourseUpdate): strin
       `To keep your edits, ${merge ?? 'clone the new version with git, and repeat them there.'}`,
     ];
   return [
-    'To replace them and save copies of yours, run the command again with: -- --overwrite',
+    'To replace them and save copies of yours, run the command again with: ' +
+      formatFlags('--overwrite'),
     ...(merge ? [`If you made the edits for your class, ${merge}`] : []),
   ];
 }
@@ -157,7 +159,8 @@ async function updateFolder(root: string, source: string | undefined, flags: Fla
 
 export async function updateCommand({ words, flags }: CommandLine<'update'>): Promise<number> {
   const [arg, extra] = words;
-  if (extra !== undefined) throw new UsageError(`Specify only one source: npm run update ${arg}`);
+  if (extra !== undefined)
+    throw new UsageError(`Specify only one source: ${formatCommand(`update ${arg}`)}`);
   const root = flags.into === undefined ? WORKSPACE : resolveTypedPath(flags.into);
   if (!readWorkspaceRecord(root) && !fs.existsSync(path.join(root, START_FILE)))
     throw updateError(`${root} is neither a workspace nor a clone of the course.`);

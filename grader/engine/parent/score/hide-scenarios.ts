@@ -1,3 +1,4 @@
+import { appendFlag } from '../../../course/format-command.ts';
 import type { Visibility, SuiteManifest } from '../../../kit/suite.ts';
 import { explainNotGraded } from './not-graded.ts';
 import type { PartScore, GradedScenario } from './score.ts';
@@ -36,8 +37,7 @@ export const mapOwnFailures = (
 /** Adds the suite's flag to the replay command, for a user who has the suite. */
 export function withSuiteFlag(row: GradedScenario, flag: string): GradedScenario {
   const { failure, printsReplay } = row;
-  const addFlag = (command: string): string =>
-    `${command}${command.includes(' -- ') ? '' : ' --'} ${flag}`;
+  const addFlag = (command: string): string => appendFlag(command, flag);
   if (flag === '') return row;
   if (printsReplay !== undefined) return { ...row, printsReplay: addFlag(printsReplay) };
   if (failure?.replay === undefined) return row;

@@ -2,6 +2,7 @@
  * The student's earlier labs win a tie with the reference. A failure that they cause could then
  * hide a second bug, which is what costs the points on the reference.
  */
+import { formatCommand } from '../../../course/format-command.ts';
 import { NO_THROW } from '../../../kit/monitor.ts';
 import { escapeControlChars } from '../../../util/escape-control-chars.ts';
 import { formatLabNames } from '../submission/base-names.ts';
@@ -49,7 +50,7 @@ export function addReferenceFailure(
   const text =
     `Your ${formatLabNames([lab])} also fails this scenario on the reference ${earlier}, ` +
     `in a different way: ${summary}.`;
-  const command = escapeControlChars(`npm run grade ${row.id} -- ${flags.join(' ')}`);
+  const command = escapeControlChars(formatCommand(`grade ${row.id}`, flags.join(' ')));
   const { verdict } = onReference;
   const homeReplay = onReference.failure?.homeReplay;
   const different = { verdict, text, command, ...(homeReplay !== undefined && { homeReplay }) };

@@ -1,3 +1,4 @@
+import { COMMAND_PREFIX, formatCommand, NPM_RUN } from '../../../course/format-command.ts';
 import { escapeControlChars } from '../../../util/escape-control-chars.ts';
 import type { DependencySource } from '../submission/base-names.ts';
 import type { GradedScenario } from './score.ts';
@@ -11,6 +12,7 @@ export function formatReplayCommand(
   seed: number,
   programFlags: readonly string[],
   { salt, seedKey }: SeedSource,
+  prefix: string = COMMAND_PREFIX,
 ): string {
   const flags = [
     ...(seed === 1 ? [] : [`--seed ${seed}`]),
@@ -18,11 +20,10 @@ export function formatReplayCommand(
     ...(seedKey ? ['--seed-key …'] : []), // Hidden, as it may be an old report's secret salt.
     ...programFlags,
   ];
-  const command = `npm run replay ${scenario}${flags.length > 0 ? ` -- ${flags.join(' ')}` : ''}`;
-  return escapeControlChars(command);
+  return escapeControlChars(formatCommand(`replay ${scenario}`, flags.join(' '), prefix));
 }
 
-/** Adds the `npm run replay` command that reproduces a failed scenario. */
+/** Adds the command that reproduces a failed scenario. */
 export function addReplayCommand(
   row: GradedScenario,
   programFlags: readonly string[],
@@ -48,6 +49,10 @@ export function addHomeReplay(
   if (failure?.replay === undefined || verdict === 'not-started') return row;
   const seed = failure.seed?.number ?? 1;
   const flags = `--seed ${seed} --seed-key ${deriveSeedKey(salt, id, seed)}`;
-  const homeReplay = `npm run replay ${id} -- ${flags}${base ? ` --base ${base}` : ''}`;
+  const homeReplay = formatCommand(
+    `replay ${id}`,
+    base ? `${flags} --base ${base}` : flags,
+    NPM_RUN,
+  );
   return { ...row, failure: { ...failure, homeReplay } };
 }
