@@ -30,7 +30,7 @@ export function checkLabNames({ files, read }: FileTree): Problem[] {
       .flatMap((line, index) => {
         const name = LAB_NAMES.exec(line)?.[0];
         // An example command has to name a lab.
-        if (name === undefined || line.includes('npm run ')) return [];
+        if (name === undefined || /npm run |format(Command|Flags)\(/.test(line)) return [];
         const text = `names "${name}", and serves every lab. Ask the lab's kit or manifest for it.`;
         return [{ file, line: index + 1, text }];
       }),
