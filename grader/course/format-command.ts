@@ -1,21 +1,25 @@
 /** Formats the commands that messages suggest, so that they work where the course was started. */
-import { PACKAGE_COMMAND } from './package-command.ts';
 
 /** The prefix in a clone or a workspace, and so in any text that is written for students. */
 export const NPM_RUN = 'npm run';
 
 /** What the user of this process types before a command's name. */
-export const COMMAND_PREFIX: string = PACKAGE_COMMAND ?? NPM_RUN;
+export let commandPrefix: string = NPM_RUN;
+
+/** The command line calls this at startup, so that the grading logic needs no Node API. */
+export function setCommandPrefix(prefix: string): void {
+  commandPrefix = prefix;
+}
 
 /** Formats flags to add to a command that has none. npm passes on only those that follow `--`. */
-export const formatFlags = (flags: string, prefix: string = COMMAND_PREFIX): string =>
+export const formatFlags = (flags: string, prefix: string = commandPrefix): string =>
   prefix === NPM_RUN ? `-- ${flags}` : flags;
 
 /**
  * For example, `formatCommand('replay x', '--seed 2')` gives `npm run replay x -- --seed 2` in a
  * clone, and `partial-failure replay x --seed 2` with a global install.
  */
-export const formatCommand = (words: string, flags = '', prefix: string = COMMAND_PREFIX): string =>
+export const formatCommand = (words: string, flags = '', prefix: string = commandPrefix): string =>
   flags === '' ? `${prefix} ${words}` : `${prefix} ${words} ${formatFlags(flags, prefix)}`;
 
 /** Adds a flag to a formatted command, which may come from a saved report. */

@@ -35,8 +35,3 @@ export function findPackageCommand(root: string, cwd: string, searchPath: string
   if (isInProject && fs.existsSync(path.join(project, LOCAL_BINARIES, NAME))) return `npx ${NAME}`;
   return `node ${quoteForShell(toPosixPath(script))}`;
 }
-
-/** Undefined in a clone or a workspace. */
-export const PACKAGE_COMMAND: string | undefined = isOutsideWorkspace()
-  ? findPackageCommand(ROOT, process.cwd(), process.env['PATH'] ?? '')
-  : undefined;

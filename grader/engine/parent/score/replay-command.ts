@@ -1,4 +1,4 @@
-import { COMMAND_PREFIX, formatCommand, NPM_RUN } from '../../../course/format-command.ts';
+import { commandPrefix, formatCommand, NPM_RUN } from '../../../course/format-command.ts';
 import { escapeControlChars } from '../../../util/escape-control-chars.ts';
 import type { DependencySource } from '../submission/base-names.ts';
 import type { GradedScenario } from './score.ts';
@@ -12,7 +12,7 @@ export function formatReplayCommand(
   seed: number,
   programFlags: readonly string[],
   { salt, seedKey }: SeedSource,
-  prefix: string = COMMAND_PREFIX,
+  prefix: string = commandPrefix,
 ): string {
   const flags = [
     ...(seed === 1 ? [] : [`--seed ${seed}`]),
