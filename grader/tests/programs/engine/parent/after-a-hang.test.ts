@@ -107,8 +107,10 @@ test('only a practice run stops at hangs', () => {
 test('if the budget runs out, the reason starts with the loop, unless a suite hides it', () => {
   const late = { verdict: 'broken', failure: { interruptedBy: 'budget' } };
   const rows = [{ verdict: 'hung', failure: { places: [{ file: 'log.ts', line: 7 }] } }, late];
-  expect(explainNotGraded({ rows })).toMatch(/^Not graded: The program hangs .* at log.ts:7\./);
-  expect(explainNotGraded({ rows: [{ verdict: 'fail' }, late] })).not.toContain('hang');
+  expect(explainNotGraded({ rows, parts: [] })).toMatch(
+    /^Not graded: The program hangs .* at log.ts:7\./,
+  );
+  expect(explainNotGraded({ rows: [{ verdict: 'fail' }, late], parts: [] })).not.toContain('hang');
   const manifest = { shows: 'claim', showsFor: {} };
   expect(hideScenarios({ rows, parts: [] }, { manifest }).notGraded).not.toContain('log.ts');
 });
