@@ -80,7 +80,7 @@ class WindowsTest {
     const replayed = this.#type(course, 'replay', '1a-first-call', '--', '--solution');
     this.#expect('a run is replayed', replayed, 0, /^.*1a-first-call.*/m);
     const start = this.#wine.name(path.join(course, 'grader/start.mjs')).replace('C:', 'c:');
-    const open = ['open', 'lab1a', '--entry', 'solutions/lab1-rpc'];
+    const open = ['open', 'lab1a', '--entry', 'solutions/lab1-rpc', '--trust'];
     const opened = this.#wine.run(course, 'node', start, ...open);
     this.#expect('open tests run with a small drive letter', opened, 0, /Tests +\d+ passed.*/);
   }
