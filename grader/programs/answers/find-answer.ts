@@ -1,4 +1,5 @@
 /** Finds the worked answer that a student asks for, and its program. */
+import { formatCommand } from '../../course/format-command.ts';
 import type { GradeTarget, Lab } from '../../kit/manifest.ts';
 import { buildProgramAfter, readAnswers, type Answer, type ProgramFiles } from './answers.ts';
 
@@ -9,8 +10,8 @@ export const findAnswer = ({ lab, part, step }: GradeTarget): Answer | undefined
 /** Returns an answer's name on the command line, such as `lab3b2`. */
 export const nameAnswer = (lab: Lab, { id }: Answer): string => lab.id + id.toLowerCase();
 
-export const formatAnswerCommand = (lab: Lab, answer: Answer): string =>
-  `npm run solution ${nameAnswer(lab, answer)}`;
+export const formatAnswerCommand = (lab: Lab, answer: Answer, prefix?: string): string =>
+  formatCommand(`solution ${nameAnswer(lab, answer)}`, '', prefix);
 
 /**
  * Returns the files that a student writes, as of an answer. For an independent part, it leaves out

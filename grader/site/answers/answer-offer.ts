@@ -1,4 +1,5 @@
 /** The folds that offer worked answers. They are empty until page/answer-folds.ts fills them. */
+import { NPM_RUN } from '../../course/format-command.ts';
 import type { Answer } from '../../programs/answers/answers.ts';
 import { formatAnswerCommand, nameAnswer } from '../../programs/answers/find-answer.ts';
 import type { Lab } from '../../kit/manifest.ts';
@@ -20,7 +21,7 @@ export const renderAnswerFold = (name: string, summary: Html): Html =>
   </details>`;
 
 export function renderAnswerOffer(lab: Lab, answer: Answer, isInEditor = false): Html {
-  const command = html`or run <code>${formatAnswerCommand(lab, answer)}</code>`;
+  const command = html`or run <code>${formatAnswerCommand(lab, answer, NPM_RUN)}</code>`;
   return html`<div class="worked-answer">
     <p>Stuck after the hints? Open the answer, ${isInEditor ? 'and continue from it' : command}.</p>
     ${renderAnswerFold(nameAnswer(lab, answer), html`Show the answer to ${describeTopic(answer)}`)}
