@@ -159,6 +159,7 @@ describe('privacy', () => {
     await expect(run()).rejects.toThrow('git rm -r --cached');
   });
 
+  // Windows has no permission bits.
   test.skipIf(process.platform === 'win32').each([
     [0o755, 0],
     [0o2775, 0o040],

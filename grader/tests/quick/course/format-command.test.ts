@@ -27,6 +27,7 @@ describe('the command that starts the package', () => {
     return { top, root: path.join(top, 'node_modules/partial-failure') };
   }
 
+  // Windows needs a privilege to create links, and npm installs a script there instead.
   test.skipIf(process.platform === 'win32')('is its name if the PATH links to this copy', () => {
     const { top, root } = install('other/partial-failure');
     fs.symlinkSync(path.join(top, SCRIPT), path.join(top, 'partial-failure'));
