@@ -51,7 +51,7 @@ const quiet = defineScenario({
   steps: ['A2'],
   points: 0,
   title: 'three servers elect a leader when there are no faults.',
-  note: '11-raft-elections#timers',
+  note: '11-raft-elections#election-timers',
   shape: 'story',
   witnesses: {},
   async run(story) {

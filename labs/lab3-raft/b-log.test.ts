@@ -91,7 +91,7 @@ const agreement = defineScenario({
   steps: ['B3'],
   points: 0,
   title: 'three commands are applied by three servers.',
-  note: '12-raft-log#commit',
+  note: '12-raft-log#committing-entries',
   shape: 'story',
   witnesses: {},
   async run(story) {

@@ -7,7 +7,7 @@ const everyone = defineScenario({
   steps: ['C1'],
   points: 0,
   title: 'committed commands survive when all servers crash and restart.',
-  note: '14-raft-persistence#a-new-life',
+  note: '14-raft-persistence#after-a-restart',
   shape: 'story',
   witnesses: {},
   async run(story) {

@@ -67,7 +67,7 @@ const lagging = defineScenario({
   steps: ['D2'],
   points: 0,
   title: 'a server that missed compacted entries catches up from a snapshot.',
-  note: '15-raft-snapshots#install',
+  note: '15-raft-snapshots#installing-a-snapshot',
   shape: 'story',
   witnesses: {},
   async run(story) {

@@ -7,7 +7,7 @@ const allRestart = defineScenario({
   steps: ['C1'],
   points: 0,
   title: 'all servers restart from their snapshots, and no write is lost.',
-  note: '18-replicated-kv#a-short-log',
+  note: '18-replicated-kv#log-compaction',
   shape: 'story',
   witnesses: {},
   async run(story) {

@@ -7,7 +7,7 @@ const everybodyAnswers = defineScenario({
   steps: ['D2'],
   points: 0,
   title: 'each of five servers answers a read.',
-  note: '18-replicated-kv#any-server',
+  note: '18-replicated-kv#follower-reads',
   shape: 'story',
   witnesses: {},
   async run(story) {

@@ -55,7 +55,7 @@ const twoControllers = defineScenario({
   steps: ['A3'],
   points: 0,
   title: 'two controllers add two groups concurrently.',
-  note: '19-sharding#written-once',
+  note: '19-sharding#write-once-configurations',
   shape: 'story',
   witnesses: {},
   async run(story) {

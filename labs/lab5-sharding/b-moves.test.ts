@@ -21,7 +21,7 @@ const oneMove = defineScenario({
   steps: ['B3'],
   points: 0,
   title: 'a client appends before, during and after a migration.',
-  note: '19-sharding#the-three-steps',
+  note: '19-sharding#freeze-install-delete',
   shape: 'story',
   witnesses: {},
   async run(story) {

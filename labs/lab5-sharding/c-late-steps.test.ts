@@ -73,7 +73,7 @@ const halfMove = defineScenario({
   steps: ['C2'],
   points: 0,
   title: 'a second controller finishes a migration after the first crashes.',
-  note: '19-sharding#finish-what-others-began',
+  note: '19-sharding#controller-recovery',
   shape: 'story',
   witnesses: {},
   async run(story) {

@@ -7,7 +7,7 @@ const twoKeys = defineScenario({
   steps: ['D1'],
   points: 0,
   title: 'two clients update the same two keys while a third reads them.',
-  note: '20-transactions#all-or-nothing',
+  note: '20-transactions#multi-key-compare-and-swap',
   shape: 'story',
   witnesses: {},
   async run(story) {

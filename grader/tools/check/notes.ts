@@ -2,16 +2,7 @@ import { listHtmlAnchors, measureFoldChange, type MarkdownPage } from '../../pub
 import type { MarkdownPages } from './links.ts';
 import type { Problem } from '../problem.ts';
 
-/** The required front matter keys, and whether each may be empty. */
-const FRONT_MATTER_KEYS: Readonly<Record<string, 'something' | 'perhaps nothing'>> = {
-  title: 'something',
-  lab: 'something',
-  /** The notes and papers that this note builds on. */
-  reads: 'perhaps nothing',
-  /** The preceding note. */
-  after: 'perhaps nothing',
-  minutes: 'something',
-};
+const FRONT_MATTER_KEYS = ['title', 'minutes'];
 
 /** Checks the front matter, anchors, answers and runs of each numbered note. */
 export function checkNotes(pages: MarkdownPages): Problem[] {
@@ -83,18 +74,16 @@ function findDuplicateAnchors({ headings, tokens }: MarkdownPage): string[] {
 }
 
 function findFrontMatterProblems({ front }: MarkdownPage): string[] {
-  const all = Object.keys(FRONT_MATTER_KEYS).join(', ');
+  const all = FRONT_MATTER_KEYS.join(' and ');
   if (!front)
     return [`has no front matter. Begin with a block between two lines of ---, with ${all}.`];
-  const missing = Object.entries(FRONT_MATTER_KEYS).flatMap(([key, need]) => {
+  const missing = FRONT_MATTER_KEYS.flatMap((key) => {
     const value = front.get(key);
     if (value === undefined) return [`lacks "${key}" in its front matter, which has ${all}.`];
-    return value === '' && need === 'something'
-      ? [`says nothing under "${key}" in its front matter.`]
-      : [];
+    return value === '' ? [`says nothing under "${key}" in its front matter.`] : [];
   });
   const unknown = [...front.keys()]
-    .filter((key) => !Object.hasOwn(FRONT_MATTER_KEYS, key))
-    .map((key) => `has "${key}" in its front matter, which nothing reads. It has ${all}.`);
+    .filter((key) => !FRONT_MATTER_KEYS.includes(key))
+    .map((key) => `has "${key}" in its front matter, which nothing reads. Keep only ${all}.`);
   return [...missing, ...unknown];
 }

@@ -4,6 +4,8 @@ import type { MarkdownPages } from './links.ts';
 import type { Problem } from '../problem.ts';
 
 const INDEX = 'notes/README.md';
+/** The pages whose tables assign reading. */
+const READING_LISTS = new Set([INDEX, 'notes/short-route.md']);
 const NOTE = /^notes\/\d\d-[^/]*\.md$/;
 const WORDS_PER_MINUTE = 120;
 const MINUTES_PER_RUN = 2;
@@ -46,7 +48,7 @@ function sliceSections({ tokens, headings }: MarkdownPage, first: Token, last: T
 }
 
 /**
- * The text that a table row of the index assigns: a whole note, one section, or the sections from
+ * The text that a table row of a list assigns: a whole note, one section, or the sections from
  * its first link through its last.
  */
 function findAssignedText(row: Token, index: MarkdownPage, pages: MarkdownPages): readonly Token[] {
@@ -69,25 +71,28 @@ function formatReadingTime(tokens: readonly Token[]): string {
   return `About ${words} words, or ${time} of reading.`;
 }
 
-/** Each section of the index whose tables assign text must say how long that text is. */
-function checkIndex(index: MarkdownPage, pages: MarkdownPages): Problem[] {
+/**
+ * Each section of a list whose tables assign text must say how long that text is. The index needs
+ * no total.
+ */
+function checkReadingList(file: string, index: MarkdownPage, pages: MarkdownPages): Problem[] {
   return [...index.headings.keys()].flatMap((heading) => {
     const section = sliceSections(index, heading, heading);
     const assigned = section
       .filter(({ type }) => type === 'tr_open')
       .flatMap((row) => findAssignedText(row, index, pages));
-    if (heading.tag === 'h1' || assigned.length === 0) return [];
+    if ((file === INDEX && heading.tag === 'h1') || assigned.length === 0) return [];
     const sentence = formatReadingTime(assigned);
     const opening = section.find(({ type }, i) => type === 'inline' && i > 1);
     if (opening?.content.startsWith(sentence)) return [];
     const text = `lacks the current reading time. Begin this section with "${sentence}"`;
-    return [{ file: INDEX, line: heading.map?.[1] ?? 1, text }];
+    return [{ file, line: heading.map?.[1] ?? 1, text }];
   });
 }
 
 export function checkReadingTimes(pages: MarkdownPages): Problem[] {
   return [...pages].flatMap(([file, page]) => {
-    if (file === INDEX) return checkIndex(page, pages);
+    if (READING_LISTS.has(file)) return checkReadingList(file, page, pages);
     if (!NOTE.test(file)) return [];
     const minutes = String(estimateMinutes(page.tokens));
     if (page.front?.get('minutes') === minutes) return [];

@@ -1,4 +1,4 @@
-/** Note 13: Figure 8 of the paper. Control the network and try to lose a committed entry. */
+/** Note 12: Figure 8 of the paper. Control the network and try to lose a committed entry. */
 import type { NodeId } from '#harness';
 import type { Play } from '#kit';
 import { matchRequests, type RaftStory } from '#kit/lab3';

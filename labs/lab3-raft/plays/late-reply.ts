@@ -1,4 +1,4 @@
-/** Note 13: a reply that is delayed across two elections. */
+/** Note 12: a reply that is delayed across two elections. */
 import type { NodeId } from '#harness';
 import type { Play } from '#kit';
 import { matchReplies, matchRequests, type RaftStory } from '#kit/lab3';

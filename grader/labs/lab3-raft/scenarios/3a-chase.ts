@@ -12,7 +12,7 @@ export default defineScenario({
   steps: ['A4'],
   points: 1,
   title: 'no term has two leaders and `status` is right, even if a fault follows every vote.',
-  note: '13-raft-safety#election-safety',
+  note: '11-raft-elections#majorities-and-quorums',
   cites: 'Raft §5.2, Figure 2',
   shape: 'swarm',
   seeds: 12,

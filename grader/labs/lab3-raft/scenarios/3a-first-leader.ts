@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 1,
   title: 'servers that have just started elect a leader.',
-  note: '11-raft-elections#timers',
+  note: '11-raft-elections#election-timers',
   cites: 'Raft §5.2',
   shape: 'story',
   witnesses: { led: 'a leader was elected' },

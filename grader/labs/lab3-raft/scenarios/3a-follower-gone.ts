@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 1,
   title: 'a leader stays leader and keeps sending heartbeats when a follower crashes.',
-  note: '11-raft-elections#timers',
+  note: '11-raft-elections#election-timers',
   cites: 'Raft §5.2',
   shape: 'story',
   extraRules: ['sends-heartbeats'],

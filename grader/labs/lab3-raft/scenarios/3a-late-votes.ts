@@ -10,7 +10,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 1,
   title: 'a vote counts only in the term in which it was cast.',
-  note: '11-raft-elections#terms',
+  note: '11-raft-elections#comparing-terms',
   cites: 'Raft §5.1, §5.2',
   shape: 'story',
   witnesses: {

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A2', 'A3'],
   points: 1,
   title: 'a candidate starts no more elections once another server has won.',
-  note: '11-raft-elections#step-down',
+  note: '11-raft-elections#stepping-down',
   cites: 'Raft §5.2',
   shape: 'story',
   witnesses: {

@@ -7,7 +7,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 1,
   title: 'a candidate that gets too few votes starts another election after a random timeout.',
-  note: '11-raft-elections#timers',
+  note: '11-raft-elections#election-timers',
   cites: 'Raft §5.2',
   shape: 'story',
   extraRules: ['election-timeout'],

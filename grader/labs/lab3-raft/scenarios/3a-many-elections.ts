@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 1,
   title: 'any four of seven servers can elect a leader.',
-  note: '11-raft-elections#majority',
+  note: '11-raft-elections#majorities-and-quorums',
   cites: 'Raft §5.2',
   shape: 'story',
   witnesses: {

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 1,
   title: 'a group with at most half of the servers never elects a leader.',
-  note: '11-raft-elections#majority',
+  note: '11-raft-elections#majorities-and-quorums',
   cites: 'Raft §5.2',
   shape: 'story',
   witnesses: {

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A1'],
   points: 1,
   title: 'a server votes again in a new term, but not in an older term.',
-  note: '11-raft-elections#terms',
+  note: '11-raft-elections#one-vote-per-term',
   cites: 'Raft §5.1, §5.2',
   shape: 'story',
   finalCheck: { skip: 'step A1 has no timers or elections' },

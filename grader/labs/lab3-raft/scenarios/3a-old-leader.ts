@@ -8,7 +8,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 1,
   title: 'a leader that missed an election becomes a follower.',
-  note: '11-raft-elections#step-down',
+  note: '11-raft-elections#stepping-down',
   cites: 'Raft §5.1',
   shape: 'story',
   cases: CASES,

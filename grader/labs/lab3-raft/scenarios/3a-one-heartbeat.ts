@@ -27,7 +27,7 @@ export default defineScenario({
   steps: ['A2', 'A3'],
   points: 1,
   title: 'a heartbeat or a granted vote resets the election timer, but a refusal does not.',
-  note: '11-raft-elections#step-down',
+  note: '11-raft-elections#stepping-down',
   cites: 'Raft §5.2',
   shape: 'story',
   extraRules: ['election-timeout', 'starts-election'],

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A1'],
   points: 1,
   title: 'in each term, a server votes only for the first candidate.',
-  note: '11-raft-elections#one-vote-a-term',
+  note: '11-raft-elections#one-vote-per-term',
   cites: 'Raft §5.2',
   shape: 'story',
   explores: ['lost', 'again', 'late'],

@@ -16,7 +16,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 1,
   title: 'no term has two leaders and election timeouts are respected, even with partitions.',
-  note: '13-raft-safety#election-safety',
+  note: '11-raft-elections#majorities-and-quorums',
   cites: 'Raft §5.2, Figure 3',
   shape: 'swarm',
   extraRules: ['election-timeout'],

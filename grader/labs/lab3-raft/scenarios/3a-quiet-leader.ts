@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 1,
   title: 'a leader sends few heartbeats, and no follower starts an election.',
-  note: '11-raft-elections#timers',
+  note: '11-raft-elections#election-timers',
   cites: 'Raft §5.2',
   shape: 'story',
   extraRules: ['sends-heartbeats', 'few-messages'],

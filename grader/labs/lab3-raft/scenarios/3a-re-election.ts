@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 1,
   title: 'whenever a leader fails, the other servers elect a new leader.',
-  note: '11-raft-elections#timers',
+  note: '11-raft-elections#election-timers',
   cites: 'Raft §5.2',
   shape: 'story',
   witnesses: {

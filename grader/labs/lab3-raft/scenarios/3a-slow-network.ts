@@ -7,7 +7,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 1,
   title: 'servers elect and keep a leader even if a round trip takes 100 ms.',
-  note: '11-raft-elections#timers',
+  note: '11-raft-elections#election-timers',
   cites: 'Raft §5.6',
   shape: 'story',
   network: SLOW_NETWORK,

@@ -7,7 +7,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 1,
   title: 'servers elect a leader even if their timers start together.',
-  note: '11-raft-elections#timers',
+  note: '11-raft-elections#election-timers',
   cites: 'Raft §5.2, §9.3',
   shape: 'story',
   network: { latency: LATENCY, loss: 0, duplication: 0 },

@@ -18,7 +18,7 @@ export default defineScenario({
   steps: ['A4'],
   points: 1,
   title: 'the cluster has one leader after all faults have ended.',
-  note: '13-raft-safety#election-safety',
+  note: '11-raft-elections#majorities-and-quorums',
   cites: 'Raft §5, Figure 3',
   shape: 'swarm',
   witnesses: {

@@ -19,7 +19,7 @@ export default defineScenario({
   steps: ['A4'],
   points: 1,
   title: 'a server that crashes while voting never votes twice in a term.',
-  note: '14-raft-persistence#before-the-answer',
+  note: '11-raft-elections#term-and-vote',
   cites: 'Raft §5.2, Figure 2',
   shape: 'story',
   witnesses: {

@@ -15,7 +15,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 1,
   title: 'a follower that was partitioned applies all missed commands in order.',
-  note: '12-raft-log#apply',
+  note: '12-raft-log#applying-entries',
   cites: 'Raft §5.3',
   shape: 'story',
   cases: CASES,

@@ -16,7 +16,7 @@ export default defineScenario({
   steps: ['B4'],
   points: 2,
   title: 'a leader finds where a log differs in a few round trips, without pausing.',
-  note: '12-raft-log#back-up-fast',
+  note: '12-raft-log#fast-backtracking',
   cites: 'Raft §5.3, last paragraphs',
   shape: 'story',
   extraRules: ['few-round-trips', 'retries-immediately'],

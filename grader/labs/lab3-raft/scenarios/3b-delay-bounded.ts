@@ -14,7 +14,7 @@ export default defineScenario({
   steps: ['B3', 'B4'],
   points: 1,
   title: 'a few messages that arrive very late do no harm.',
-  note: '13-raft-safety#stale-messages',
+  note: '12-raft-log#stale-messages',
   shape: 'swarm',
   witnesses: {
     stale: 'a message from an older term arrived after one from a newer term',

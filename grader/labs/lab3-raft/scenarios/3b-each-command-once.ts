@@ -8,7 +8,7 @@ export default defineScenario({
   earlierStep: 'B2',
   points: 1,
   title: 'a leader rarely sends a command to the same follower twice.',
-  note: '12-raft-log#budgets',
+  note: '12-raft-log#retries-batching-and-pipelining',
   shape: 'story',
   extraRules: ['few-bytes'],
   // Allows sending each command twice to both followers, plus heartbeats.

@@ -5,7 +5,7 @@ export default defineScenario({
   earlierStep: 'B2',
   points: 1,
   title: 'servers need few messages to apply ten commands.',
-  note: '12-raft-log#budgets',
+  note: '12-raft-log#retries-batching-and-pipelining',
   shape: 'story',
   extraRules: ['few-messages'],
   // 60 heartbeats plus 20 requests for the commands, doubled for slack.

@@ -49,7 +49,7 @@ export default defineScenario({
   earlierStep: 'B2',
   points: 1,
   title: 'a late reply never lowers matchIndex or nextIndex.',
-  note: '12-raft-log#next-index',
+  note: '12-raft-log#nextindex-and-matchindex',
   cites: 'Raft, Figure 2: matchIndex increases monotonically',
   shape: 'story',
   extraRules: ['few-bytes'],

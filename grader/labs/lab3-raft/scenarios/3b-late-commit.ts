@@ -10,7 +10,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 1,
   title: "a late message never lowers a follower's commitIndex.",
-  note: '12-raft-log#apply',
+  note: '12-raft-log#applying-entries',
   cites: 'Raft, Figure 2: AppendEntries 5',
   shape: 'story',
   witnesses: {

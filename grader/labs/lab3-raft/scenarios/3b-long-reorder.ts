@@ -15,7 +15,7 @@ export default defineScenario({
   steps: ['B3', 'B4'],
   points: 1,
   title: 'servers agree despite lost messages and delayed replies.',
-  note: '13-raft-safety#stale-messages',
+  note: '12-raft-log#stale-messages',
   shape: 'swarm',
   seeds: 10,
   witnesses: {

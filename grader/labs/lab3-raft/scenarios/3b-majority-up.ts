@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 1,
   title: 'a leader and one follower can commit without the third server.',
-  note: '12-raft-log#commit',
+  note: '12-raft-log#committing-entries',
   cites: 'Raft §5.3',
   shape: 'story',
   witnesses: { agreed: 'both running servers applied a command' },

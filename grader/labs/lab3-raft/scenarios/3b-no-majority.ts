@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 1,
   title: 'a group of servers without a majority commits nothing.',
-  note: '12-raft-log#commit',
+  note: '12-raft-log#committing-entries',
   cites: 'Raft §5.3',
   shape: 'story',
   witnesses: {

@@ -7,7 +7,7 @@ export default defineScenario({
   earlierStep: 'B2',
   points: 1,
   title: 'a leader sends heartbeats but no extra messages if a follower does not reply.',
-  note: '12-raft-log#budgets',
+  note: '12-raft-log#retries-batching-and-pipelining',
   shape: 'story',
   extraRules: ['sends-heartbeats', 'few-messages'],
   // Allows twice the messages that two followers need for 80 commands and 45 heartbeats, and 20

@@ -80,7 +80,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 1,
   title: 'an acknowledgment counts only in the term in which it was sent.',
-  note: '13-raft-safety#stale-messages',
+  note: '12-raft-log#stale-messages',
   cites: 'Raft, Figure 2: nextIndex and matchIndex, reinitialized after election',
   shape: 'story',
   witnesses: {

@@ -11,7 +11,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 1,
   title: 'until a follower has acknowledged an entry, its copy does not count.',
-  note: '12-raft-log#next-index',
+  note: '12-raft-log#nextindex-and-matchindex',
   cites: 'Raft §5.3, Figure 2: matchIndex',
   shape: 'story',
   witnesses: {

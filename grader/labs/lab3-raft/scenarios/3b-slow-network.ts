@@ -26,7 +26,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 1,
   title: 'servers commit commands and catch up even if a round trip takes 100 ms.',
-  note: '12-raft-log#commit',
+  note: '12-raft-log#committing-entries',
   cites: 'Raft §5.6',
   shape: 'story',
   network: SLOW_NETWORK,

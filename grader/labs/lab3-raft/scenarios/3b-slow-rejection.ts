@@ -7,7 +7,7 @@ export default defineScenario({
   earlierStep: 'B2',
   points: 0,
   title: 'a leader retries immediately even if a rejection arrives after its next heartbeat.',
-  note: '12-raft-log#next-index',
+  note: '12-raft-log#nextindex-and-matchindex',
   cites: 'Raft §5.3',
   shape: 'story',
   seeds: 3,

@@ -20,7 +20,7 @@ export default defineScenario({
   steps: ['B3', 'B4'],
   points: 1,
   title: 'without crashes, all servers apply the same commands.',
-  note: '13-raft-safety#log-matching',
+  note: '12-raft-log#log-replication',
   cites: 'Raft, Figure 3',
   shape: 'swarm',
   witnesses: {

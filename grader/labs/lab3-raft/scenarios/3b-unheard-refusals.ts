@@ -12,7 +12,7 @@ export default defineScenario({
   steps: ['B1'],
   points: 1,
   title: 'a follower treats an AppendEntries as a heartbeat even if it rejects the entries.',
-  note: '11-raft-elections#timers',
+  note: '11-raft-elections#election-timers',
   cites: 'Raft, Figure 2: Followers',
   shape: 'story',
   seeds: 4,

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 2,
   title: 'committed commands survive a crash of all servers.',
-  note: '14-raft-persistence#a-new-life',
+  note: '14-raft-persistence#after-a-restart',
   cites: 'Raft §5, Figure 2 (persistent state)',
   shape: 'story',
   witnesses: {

@@ -13,7 +13,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: 'no committed command is lost and `status` is right, no matter when servers crash.',
-  note: '14-raft-persistence#before-the-answer',
+  note: '14-raft-persistence#save-before-you-reply',
   shape: 'swarm',
   seeds: 10,
   extraRules: ['reports-status'],

@@ -6,7 +6,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: 'committed commands survive, even if servers keep crashing.',
-  note: '14-raft-persistence#a-new-life',
+  note: '14-raft-persistence#after-a-restart',
   shape: 'story',
   witnesses: {
     lives: 'the servers started twelve times in total',

@@ -13,7 +13,7 @@ export default defineScenario({
   earlierStep: 'A2',
   points: 0,
   title: 'a bare majority elects a leader in time, even if most of it has outdated logs.',
-  note: '11-raft-elections#timers',
+  note: '11-raft-elections#election-timers',
   cites: 'Raft §5.2, §5.6',
   shape: 'story',
   seeds: 6,

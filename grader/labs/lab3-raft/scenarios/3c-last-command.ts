@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 2,
   title: 'if only one running server has the last command, the others get it.',
-  note: '14-raft-persistence#the-log',
+  note: '14-raft-persistence#recovering-the-log',
   cites: 'Raft §5.4.1',
   shape: 'story',
   witnesses: {

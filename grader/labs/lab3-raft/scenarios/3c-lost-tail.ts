@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 1,
   title: 'a restarted leader drops entries that the new leader does not have.',
-  note: '14-raft-persistence#the-log',
+  note: '14-raft-persistence#recovering-the-log',
   cites: 'Raft §5.3, Figure 7',
   shape: 'story',
   witnesses: {

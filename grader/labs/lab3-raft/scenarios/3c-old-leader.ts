@@ -8,7 +8,7 @@ export default defineScenario({
   earlierStep: 'A3',
   points: 1,
   title: 'a leader that was paused follows the new leader.',
-  note: '11-raft-elections#step-down',
+  note: '11-raft-elections#stepping-down',
   cites: 'Raft §5.1; §5.6',
   shape: 'story',
   witnesses: {

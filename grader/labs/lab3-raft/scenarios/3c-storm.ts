@@ -7,7 +7,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: 'no committed command is lost, even if all servers crash.',
-  note: '14-raft-persistence#a-new-life',
+  note: '14-raft-persistence#after-a-restart',
   shape: 'swarm',
   seeds: 10,
   witnesses: {

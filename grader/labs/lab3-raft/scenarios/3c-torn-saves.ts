@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: 'a server restarts correctly, even if it crashed during a save.',
-  note: '14-raft-persistence#before-the-answer',
+  note: '14-raft-persistence#save-before-you-reply',
   shape: 'story',
   witnesses: {
     old: 'a crash interrupted a save, and none of its data reached the disk',

@@ -27,7 +27,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: 'a crash never undoes a vote or an entry that a server has acknowledged.',
-  note: '14-raft-persistence#before-the-answer',
+  note: '14-raft-persistence#save-before-you-reply',
   shape: 'swarm',
   witnesses: {
     voter: 'a server crashed within a millisecond after it had granted a vote',

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: 'logs converge after any sequence of elections, partitions and restarts.',
-  note: '14-raft-persistence#the-log',
+  note: '14-raft-persistence#recovering-the-log',
   shape: 'swarm',
   seeds: 20,
   witnesses: {

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['D3'],
   points: 1,
   title: 'restarted servers continue from their snapshots, and keep their logs short.',
-  note: '15-raft-snapshots#restart',
+  note: '15-raft-snapshots#restarting-from-a-snapshot',
   cites: 'Raft §7',
   shape: 'story',
   extraRules: ['log-is-trimmed'],

@@ -49,7 +49,7 @@ export default defineScenario({
   steps: ['D3'],
   points: 1,
   title: 'a crash while saving a snapshot leaves no gap in the log.',
-  note: '15-raft-snapshots#one-hole',
+  note: '15-raft-snapshots#a-crash-between-two-saves',
   cites: 'Raft §7',
   shape: 'story',
   witnesses: {

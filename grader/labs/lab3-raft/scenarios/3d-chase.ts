@@ -13,7 +13,7 @@ export default defineScenario({
   steps: ['D3'],
   points: 1,
   title: 'services reach the same state without needless saves, despite faults after snapshots.',
-  note: '15-raft-snapshots#install',
+  note: '15-raft-snapshots#installing-a-snapshot',
   shape: 'swarm',
   seeds: 14,
   extraRules: ['thrifty-saves'],

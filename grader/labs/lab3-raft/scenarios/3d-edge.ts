@@ -16,7 +16,7 @@ export default defineScenario({
   steps: ['D1'],
   points: 1,
   title: 'a server that has trimmed its log can still check prevLogIndex and request votes.',
-  note: '15-raft-snapshots#trim',
+  note: '15-raft-snapshots#compaction',
   cites: 'Raft §7, Figure 12 (lastIncludedIndex, lastIncludedTerm)',
   shape: 'story',
   witnesses: {

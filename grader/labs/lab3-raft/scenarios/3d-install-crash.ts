@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['D3'],
   points: 1,
   title: 'a restarted server still has the snapshot that it acknowledged.',
-  note: '15-raft-snapshots#install',
+  note: '15-raft-snapshots#installing-a-snapshot',
   cites: 'Raft §7',
   shape: 'story',
   witnesses: {

@@ -6,7 +6,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 1,
   title: 'all servers reach the same state, even if snapshots are lost.',
-  note: '15-raft-snapshots#install',
+  note: '15-raft-snapshots#installing-a-snapshot',
   shape: 'swarm',
   witnesses: {
     lost: 'an InstallSnapshot request or its reply was lost',

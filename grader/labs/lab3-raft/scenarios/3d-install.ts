@@ -15,7 +15,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 1,
   title: 'a leader deletes old entries, and sends a snapshot to a follower that needs them.',
-  note: '15-raft-snapshots#install',
+  note: '15-raft-snapshots#installing-a-snapshot',
   cites: 'Raft §7, Figure 13',
   shape: 'story',
   extraRules: ['log-is-trimmed'],

@@ -21,7 +21,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 1,
   title: 'a late reply about an old snapshot does not confirm a newer one.',
-  note: '15-raft-snapshots#install',
+  note: '15-raft-snapshots#installing-a-snapshot',
   cites: 'Raft §7',
   shape: 'story',
   extraRules: ['snapshot-once'],

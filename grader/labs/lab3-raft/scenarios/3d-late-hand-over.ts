@@ -13,7 +13,7 @@ export default defineScenario({
   steps: ['D1'],
   points: 1,
   title: 'a late call to snapshot still trims the log, and a repeated one does no harm.',
-  note: '15-raft-snapshots#trim',
+  note: '15-raft-snapshots#compaction',
   shape: 'story',
   extraRules: ['log-is-trimmed', 'thrifty-saves'],
   options: { logEntries: 50 },

@@ -12,7 +12,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 1,
   title: 'a follower catches up after an outage longer than the RPC timeout.',
-  note: '15-raft-snapshots#install',
+  note: '15-raft-snapshots#installing-a-snapshot',
   cites: 'Raft §7',
   shape: 'story',
   seeds: 2,

@@ -9,7 +9,7 @@ export default defineScenario({
   earlierStep: 'D2',
   points: 1,
   title: 'if a snapshot arrives twice, the second copy changes nothing.',
-  note: '15-raft-snapshots#install',
+  note: '15-raft-snapshots#installing-a-snapshot',
   cites: 'Raft §7',
   shape: 'story',
   cases: CASES,

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['D1', 'D2'],
   points: 1,
   title: "a leader replaces a follower's conflicting entries without a snapshot.",
-  note: '15-raft-snapshots#trim',
+  note: '15-raft-snapshots#compaction',
   cites: 'Raft §5.3, §7',
   shape: 'story',
   extraRules: ['snapshot-when-needed'],

@@ -8,7 +8,7 @@ export default defineScenario({
   steps: ['D3'],
   points: 1,
   title: 'a restarted server keeps its saved snapshot, and can send it to other servers.',
-  note: '15-raft-snapshots#restart',
+  note: '15-raft-snapshots#restarting-from-a-snapshot',
   cites: 'Raft §7',
   shape: 'story',
   cases: CASES,

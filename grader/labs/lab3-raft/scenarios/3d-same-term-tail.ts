@@ -6,7 +6,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 0,
   title: "a leader sends no snapshot to replace entries from its snapshot's term.",
-  note: '15-raft-snapshots#trim',
+  note: '15-raft-snapshots#compaction',
   cites: 'Raft §5.3, §7',
   shape: 'story',
   seeds: 2,

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 1,
   title: 'a leader does not send an acknowledged snapshot again.',
-  note: '15-raft-snapshots#install',
+  note: '15-raft-snapshots#installing-a-snapshot',
   shape: 'story',
   extraRules: ['snapshot-once'],
   witnesses: {

@@ -7,7 +7,7 @@ export default defineScenario({
   steps: ['D3'],
   points: 1,
   title: "crashes leave no gap between a server's snapshot and its log.",
-  note: '15-raft-snapshots#one-hole',
+  note: '15-raft-snapshots#a-crash-between-two-saves',
   shape: 'swarm',
   seeds: 10,
   witnesses: {

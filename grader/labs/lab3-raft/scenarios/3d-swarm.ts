@@ -35,7 +35,7 @@ export default defineScenario({
   steps: ['D3'],
   points: 1,
   title: 'a service reaches the same state from snapshots and from entries.',
-  note: '15-raft-snapshots#install',
+  note: '15-raft-snapshots#installing-a-snapshot',
   shape: 'swarm',
   seeds: 100,
   cases: CASES,

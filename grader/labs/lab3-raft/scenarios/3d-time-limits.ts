@@ -13,7 +13,7 @@ export default defineScenario({
   steps: ['D3'],
   points: 0,
   title: 'after a full restart, a bare majority meets the time limits on any allowed network.',
-  note: '12-raft-log#commit',
+  note: '12-raft-log#committing-entries',
   cites: 'Raft §5.6',
   shape: 'story',
   seeds: 6,

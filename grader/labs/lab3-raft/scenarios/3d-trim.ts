@@ -5,7 +5,7 @@ export default defineScenario({
   steps: ['D1'],
   points: 1,
   title: 'a log that is trimmed repeatedly stays short and correct.',
-  note: '15-raft-snapshots#trim',
+  note: '15-raft-snapshots#compaction',
   cites: 'Raft §7',
   shape: 'story',
   extraRules: ['log-is-trimmed'],

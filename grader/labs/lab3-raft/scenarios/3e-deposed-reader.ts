@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['E3'],
   points: 2,
   title: 'only the current leader answers reads, even if a deposed one believes that it leads.',
-  note: '23-raft-challenges#reads',
+  note: '23-raft-challenges#reads-without-the-log',
   cites: 'Ongaro, dissertation §6.4',
   shape: 'story',
   extraRules: ['read-is-fresh', 'read-ends', 'read-is-answered'],

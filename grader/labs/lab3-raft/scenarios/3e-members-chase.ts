@@ -20,7 +20,7 @@ export default defineScenario({
   steps: ['E4'],
   points: 1,
   title: 'majorities overlap and no read is stale, despite faults after membership changes.',
-  note: '16-membership#one-at-a-time',
+  note: '16-membership#single-server-changes',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'swarm',
   seeds: 12,

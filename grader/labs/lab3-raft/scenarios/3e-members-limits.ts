@@ -14,7 +14,7 @@ export default defineScenario({
   steps: ['E4'],
   points: 0,
   title: 'a cluster grows from two servers to seven and shrinks again, on any allowed network.',
-  note: '16-membership#one-at-a-time',
+  note: '16-membership#single-server-changes',
   cites: 'Ongaro, dissertation §4.1, §4.2',
   shape: 'story',
   seeds: 5,

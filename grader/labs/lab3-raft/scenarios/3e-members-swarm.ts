@@ -35,7 +35,7 @@ export default defineScenario({
   steps: ['E4'],
   points: 1,
   title: 'committed commands survive membership changes under any mix of faults.',
-  note: '16-membership#one-at-a-time',
+  note: '16-membership#single-server-changes',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'swarm',
   extraRules: [...RULES_OF_MEMBERSHIP, ...RULES_OF_PRE_VOTES],

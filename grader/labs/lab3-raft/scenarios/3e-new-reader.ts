@@ -25,7 +25,7 @@ export default defineScenario({
   steps: ['E3'],
   points: 1,
   title: 'a new leader answers reads promptly, but only once it knows what is committed.',
-  note: '23-raft-challenges#reads',
+  note: '23-raft-challenges#reads-without-the-log',
   cites: 'Ongaro, dissertation §6.4',
   shape: 'story',
   extraRules: ['read-is-fresh', 'read-ends', 'read-is-answered'],

@@ -11,7 +11,7 @@ export default defineScenario({
   steps: ['E4'],
   points: 1,
   title: 'after a cluster grows to five servers, a read needs three of them.',
-  note: '16-membership#one-at-a-time',
+  note: '16-membership#single-server-changes',
   cites: 'Ongaro, dissertation §4.1, §6.4',
   shape: 'story',
   extraRules: ['read-is-fresh', 'read-is-confirmed', 'read-ends'],

@@ -16,7 +16,7 @@ export default defineScenario({
   steps: ['E3'],
   points: 1,
   title: 'reads are answered and never stale, even if each leader gets one while partitioned.',
-  note: '23-raft-challenges#reads',
+  note: '23-raft-challenges#reads-without-the-log',
   shape: 'swarm',
   seeds: 10,
   extraRules: ['read-is-fresh', 'read-is-confirmed', 'read-ends', 'read-is-answered'],

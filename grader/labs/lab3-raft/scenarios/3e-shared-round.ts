@@ -8,7 +8,7 @@ export default defineScenario({
   steps: ['E3'],
   points: 1,
   title: 'replies that confirm one read do not confirm a read that began later.',
-  note: '23-raft-challenges#reads',
+  note: '23-raft-challenges#reads-without-the-log',
   cites: 'Ongaro, dissertation §6.4',
   shape: 'story',
   seeds: 4,

@@ -11,7 +11,7 @@ export default defineScenario({
   steps: ['E4'],
   points: 1,
   title: "a server votes for a new member that it doesn't know about yet.",
-  note: '16-membership#newcomers-and-those-who-leave',
+  note: '16-membership#new-and-removed-servers',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'story',
   seeds: 4,

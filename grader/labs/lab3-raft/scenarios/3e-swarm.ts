@@ -14,7 +14,7 @@ export default defineScenario({
   steps: ['E3'],
   points: 3,
   title: 'reads, pre-votes and leadership transfers stay correct under any mix of faults.',
-  note: '23-raft-challenges#reads',
+  note: '23-raft-challenges#reads-without-the-log',
   shape: 'swarm',
   seeds: 10,
   extraRules: [

@@ -11,7 +11,7 @@ export default defineScenario({
   steps: ['E4'],
   points: 1,
   title: 'two leaders never make conflicting membership changes.',
-  note: '16-membership#one-at-a-time',
+  note: '16-membership#single-server-changes',
   cites: 'Ongaro, message to raft-dev of 10 July 2015',
   shape: 'story',
   extraRules: ['one-change-at-a-time', 'own-term-first', 'counts-by-newest'],

@@ -5,7 +5,7 @@ export default defineScenario({
   steps: ['A2', 'A3'],
   points: 2,
   title: 'a follower rejects a request or forwards it at most once, and no read is stale.',
-  note: '18-replicated-kv#the-waiter',
+  note: '18-replicated-kv#when-the-leader-changes',
   shape: 'story',
   witnesses: { asked: 'a write was confirmed right after a follower had received a read' },
   async run(story) {

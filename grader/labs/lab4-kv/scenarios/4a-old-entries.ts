@@ -6,7 +6,7 @@ export default defineScenario({
   steps: ['A2', 'A3'],
   points: 2,
   title: 'a new request never gets the result of an old log entry.',
-  note: '18-replicated-kv#the-waiter',
+  note: '18-replicated-kv#when-the-leader-changes',
   shape: 'story',
   witnesses: { again: 'a former leader was reelected after a restart and received requests' },
   async run(story) {

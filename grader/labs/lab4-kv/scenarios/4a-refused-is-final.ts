@@ -5,7 +5,7 @@ export default defineScenario({
   steps: ['A2', 'A3'],
   points: 3,
   title: 'a request that was rejected with `not-leader` is never executed.',
-  note: '18-replicated-kv#the-waiter',
+  note: '18-replicated-kv#when-the-leader-changes',
   shape: 'story',
   witnesses: { later: "a new leader committed its predecessor's command" },
   async run(story) {

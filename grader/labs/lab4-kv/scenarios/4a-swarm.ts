@@ -14,7 +14,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 2,
   title: 'every server replies with the result of the request that it received.',
-  note: '18-replicated-kv#the-waiter',
+  note: '18-replicated-kv#when-the-leader-changes',
   shape: 'swarm',
   seeds: 8,
   witnesses: { changed: 'the leader changed while clients were sending requests' },

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['B2'],
   points: 4,
   title: 'no client ID or sequence number is reused, even after a restart or a timeout.',
-  note: '18-replicated-kv#a-name-and-a-number',
+  note: '18-replicated-kv#client-ids-and-sequence-numbers',
   shape: 'story',
   witnesses: { restarted: 'a clerk wrote after its node had restarted' },
   async run(story) {

@@ -5,7 +5,7 @@ export default defineScenario({
   steps: ['B1'],
   points: 3,
   title: 'a clerk finds the new leader and keeps using it.',
-  note: '18-replicated-kv#ask-again',
+  note: '18-replicated-kv#retries',
   shape: 'story',
   extraRules: ['answers-soon'],
   witnesses: { another: 'a different server took over after the leader crashed' },

@@ -9,7 +9,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 4,
   title: 'a client learns that it acquired a lock, even if a reply was lost.',
-  note: '18-replicated-kv#the-first-answer',
+  note: '18-replicated-kv#replying-to-a-duplicate',
   shape: 'story',
   witnesses: { lost: 'the reply to the client that took the lock was lost' },
   async run(story) {

@@ -9,7 +9,7 @@ export default defineScenario({
   steps: ['B2'],
   points: 0,
   title: 'thousands of clerks on one machine all choose different client IDs.',
-  note: '18-replicated-kv#a-name-and-a-number',
+  note: '18-replicated-kv#client-ids-and-sequence-numbers',
   shape: 'story',
   seeds: 2,
   witnesses: { sent: 'the clerks sent a thousand requests' },

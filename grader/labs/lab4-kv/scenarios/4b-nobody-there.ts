@@ -10,7 +10,7 @@ export default defineScenario({
   steps: ['B1'],
   points: 3,
   title: 'a call retries until its deadline if there is no majority, then returns `unknown`.',
-  note: '18-replicated-kv#ask-again',
+  note: '18-replicated-kv#retries',
   shape: 'story',
   extraRules: ['ends-by-deadline'],
   cases: CASES,

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['B1'],
   points: 0,
   title: 'a clerk that knows only one server asks it again, as it must in Lab 5.',
-  note: '18-replicated-kv#ask-again',
+  note: '18-replicated-kv#retries',
   shape: 'story',
   seeds: 2,
   finalCheck: { skip: 'its only clerk could not follow a new leader' },

@@ -6,7 +6,7 @@ export default defineScenario({
   steps: ['B4'],
   points: 3,
   title: 'clients on both sides of a partition see a single history.',
-  note: '17-consistency#one-order',
+  note: '17-consistency#linearizability',
   shape: 'swarm',
   witnesses: { both: 'both the old and the new leader received requests during a partition' },
   async run(story) {

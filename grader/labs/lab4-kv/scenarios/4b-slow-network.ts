@@ -5,7 +5,7 @@ export default defineScenario({
   earlierStep: 'B1',
   points: 0,
   title: 'calls succeed on a slow network, with a minority down and after a full restart.',
-  note: '18-replicated-kv#ask-again',
+  note: '18-replicated-kv#retries',
   shape: 'story',
   witnesses: { answered: 'a call was answered after the restart' },
   async run(story) {

@@ -18,7 +18,7 @@ export default defineScenario({
   steps: ['B4'],
   points: 6,
   title: 'operations are linearizable under random faults.',
-  note: '17-consistency#one-order',
+  note: '17-consistency#linearizability',
   shape: 'swarm',
   witnesses: { answered: 'thirty calls were answered', unknown: 'a call returned unknown' },
   async run(story) {

@@ -74,7 +74,7 @@ export default defineScenario({
   steps: ['C3'],
   points: 2,
   title: 'a server keeps at most 40 sessions and calls end in time, however many clerks call.',
-  note: '18-replicated-kv#forget',
+  note: '18-replicated-kv#session-expiry',
   cites: 'Ongaro, dissertation, §6.3',
   shape: 'story',
   extraRules: ['forgets-old-sessions', 'snapshot-is-small', 'log-stays-short', 'ends-by-deadline'],

@@ -6,7 +6,7 @@ export default defineScenario({
   steps: ['C3'],
   points: 2,
   title: 'no two clients get the same ID, even if all servers restart.',
-  note: '18-replicated-kv#forget',
+  note: '18-replicated-kv#session-expiry',
   shape: 'story',
   witnesses: {
     both: 'clerks registered on both sides of a partition',

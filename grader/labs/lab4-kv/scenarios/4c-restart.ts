@@ -33,7 +33,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 4,
   title: 'after all servers crash, the store still has every acknowledged write.',
-  note: '18-replicated-kv#a-short-log',
+  note: '18-replicated-kv#log-compaction',
   shape: 'story',
   cases: CASES,
   witnesses: { restored: 'a server restarted from a snapshot' },

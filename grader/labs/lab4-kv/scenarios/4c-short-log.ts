@@ -90,7 +90,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 3,
   title: 'every server keeps its log short, and catches up after being partitioned.',
-  note: '18-replicated-kv#a-short-log',
+  note: '18-replicated-kv#log-compaction',
   cites: 'Raft, §7',
   shape: 'story',
   extraRules: ['log-stays-short'],

@@ -16,7 +16,7 @@ export default defineScenario({
   steps: ['C3'],
   points: 1,
   title: 'no write is lost, even if servers keep crashing.',
-  note: '18-replicated-kv#a-short-log',
+  note: '18-replicated-kv#log-compaction',
   shape: 'swarm',
   witnesses: { restored: 'a server restarted from a snapshot' },
   async run(story) {

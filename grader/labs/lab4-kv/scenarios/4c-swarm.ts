@@ -23,7 +23,7 @@ export default defineScenario({
   steps: ['C3'],
   points: 4,
   title: 'a server that restarts from a snapshot gives the same answers as the others.',
-  note: '17-consistency#one-order',
+  note: '17-consistency#linearizability',
   shape: 'swarm',
   witnesses: { restored: 'a server restored a snapshot' },
   async run(story) {

@@ -12,7 +12,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 2,
   title: 'a follower replies to every read, and applies the latest write before it answers.',
-  note: '18-replicated-kv#any-server',
+  note: '18-replicated-kv#follower-reads',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',
   cases: CASES,

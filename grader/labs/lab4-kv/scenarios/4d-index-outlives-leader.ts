@@ -5,7 +5,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 1,
   title: 'a follower replies to a read even if no later leader commits its read index.',
-  note: '18-replicated-kv#any-server',
+  note: '18-replicated-kv#follower-reads',
   shape: 'story',
   seeds: 3,
   witnesses: { behind: 'a follower received a read before it had applied a confirmed write' },

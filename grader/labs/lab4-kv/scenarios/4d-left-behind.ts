@@ -11,7 +11,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 1,
   title: "a follower's reads are never stale and write nothing, however far behind it is.",
-  note: '18-replicated-kv#any-server',
+  note: '18-replicated-kv#follower-reads',
   cites: 'Ongaro, dissertation, §6.4',
   shape: 'story',
   extraRules: ['reads-write-nothing'],

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 0,
   title: 'every running server answers reads on a slow network, with a minority down.',
-  note: '18-replicated-kv#any-server',
+  note: '18-replicated-kv#follower-reads',
   shape: 'story',
   witnesses: { answered: 'a follower of a new leader answered a read' },
   async run(story) {

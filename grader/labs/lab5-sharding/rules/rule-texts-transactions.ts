@@ -8,7 +8,7 @@ export const transactionRuleTexts = [
     id: 'tx/decided-once',
     sentence: "A transaction's decision never changes once it is in the directory.",
     from: 'D2',
-    note: `${TRANSACTIONS}#decide-once`,
+    note: `${TRANSACTIONS}#replicating-the-decision`,
     question:
       'Which operation does your clerk use to write a decision, and what value does it expect?',
   },
@@ -17,49 +17,49 @@ export const transactionRuleTexts = [
     sentence:
       'A client sends commit only if the directory says commit, and abort only if it does not.',
     from: 'D2',
-    note: `${TRANSACTIONS}#decide-once`,
+    note: `${TRANSACTIONS}#replicating-the-decision`,
     question: 'What does your clerk wait for before it sends a decision to a group?',
   },
   {
     id: 'tx/nothing-invented',
     sentence: 'A transaction reads only values that a client has written.',
     from: 'D1',
-    note: `${TRANSACTIONS}#all-or-nothing`,
+    note: `${TRANSACTIONS}#multi-key-compare-and-swap`,
     question: 'Which line of your code could have produced this value?',
   },
   {
     id: 'tx/aborted-writes-nothing',
     sentence: 'If any `cas` in a transaction fails, the transaction writes nothing.',
     from: 'D1',
-    note: `${TRANSACTIONS}#all-or-nothing`,
+    note: `${TRANSACTIONS}#multi-key-compare-and-swap`,
     question: 'Where does your code check that every `cas` found its expected value?',
   },
   {
     id: 'tx/no-lost-update',
     sentence: 'No two writes replace the same value.',
     from: 'D1',
-    note: `${TRANSACTIONS}#locks`,
+    note: `${TRANSACTIONS}#locks-and-two-phase-commit`,
     question: "What can other clients do to a key between your transaction's read and its write?",
   },
   {
     id: 'tx/all-or-nothing',
     sentence: "Other clients see either all of a transaction's writes or none of them.",
     from: 'D1',
-    note: `${TRANSACTIONS}#all-or-nothing`,
+    note: `${TRANSACTIONS}#multi-key-compare-and-swap`,
     question: 'Was there a moment when this client held the locks on all of its keys?',
   },
   {
     id: 'tx/keeps-writes',
     sentence: 'A key keeps its value until a later write replaces it.',
     from: 'D1',
-    note: `${TRANSACTIONS}#late-messages`,
+    note: `${TRANSACTIONS}#late-lock-requests`,
     question: 'An old value reappeared. Which code could have stored or returned it?',
   },
   {
     id: 'tx/fresh-answers',
     sentence: 'A transaction sees every write that was acknowledged before it began.',
     from: 'D1',
-    note: `${TRANSACTIONS}#locks`,
+    note: `${TRANSACTIONS}#locks-and-two-phase-commit`,
     question: 'Where was the acknowledged value stored when this transaction read the key?',
   },
   {
@@ -67,7 +67,7 @@ export const transactionRuleTexts = [
     sentence:
       'A transaction returns `unknown` only at its deadline, or if its session has expired.',
     from: 'D1',
-    note: `${TRANSACTIONS}#it-blocks`,
+    note: `${TRANSACTIONS}#blocking`,
     question: 'What made your clerk return unknown before the deadline, and could it have retried?',
   },
   {
@@ -76,7 +76,7 @@ export const transactionRuleTexts = [
     from: 'D1',
     isEfficiencyRule: true,
     judgesSpeed: true,
-    note: `${TRANSACTIONS}#it-blocks`,
+    note: `${TRANSACTIONS}#blocking`,
     question: 'What was your clerk waiting for when the deadline passed?',
   },
   {
@@ -85,7 +85,7 @@ export const transactionRuleTexts = [
     from: 'D1',
     isEfficiencyRule: true,
     judgesSpeed: true,
-    note: `${TRANSACTIONS}#locks`,
+    note: `${TRANSACTIONS}#locks-and-two-phase-commit`,
     question: 'Where does your clerk release its locks after a transaction ends?',
   },
   {
@@ -93,7 +93,7 @@ export const transactionRuleTexts = [
     sentence: 'On a calm network, a transaction is answered within 6 seconds.',
     from: 'D1',
     judgesSpeed: true,
-    note: `${TRANSACTIONS}#it-blocks`,
+    note: `${TRANSACTIONS}#blocking`,
     question:
       'Which reply does this transaction keep getting, and what does your clerk do about it?',
   },

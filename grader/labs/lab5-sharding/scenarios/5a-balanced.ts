@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A1'],
   points: 5,
   title: 'the shards stay balanced through any sequence of joins and leaves.',
-  note: '19-sharding#balance',
+  note: '19-sharding#rebalancing',
   shape: 'story',
   finalCheck: { skip: 'it only calls pure functions' },
   witnesses: { many: 'there were more groups than shards' },

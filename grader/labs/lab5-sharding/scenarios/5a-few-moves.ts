@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A1'],
   points: 4,
   title: 'a join or a leave moves no more shards than necessary.',
-  note: '19-sharding#balance',
+  note: '19-sharding#rebalancing',
   shape: 'story',
   extraRules: ['few-moves'],
   finalCheck: { skip: 'it only calls pure functions' },

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 2,
   title: 'the only group owns every shard and cannot leave, and repeated changes do nothing.',
-  note: '19-sharding#the-map',
+  note: '19-sharding#configurations',
   shape: 'story',
   finalCheck: { skip: 'it only calls pure functions' },
   witnesses: { last: 'the last group was told to leave' },

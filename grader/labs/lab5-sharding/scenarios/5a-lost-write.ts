@@ -8,7 +8,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 3,
   title: 'a controller confirms only changes that are in the directory.',
-  note: '19-sharding#written-once',
+  note: '19-sharding#write-once-configurations',
   shape: 'story',
   cases: CASES,
   witnesses: { lost: "one controller's writes, or their replies, were lost for 11 seconds" },

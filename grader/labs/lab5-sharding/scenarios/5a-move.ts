@@ -23,7 +23,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 2,
   title: 'a move reassigns one shard, and no change moves more shards than necessary.',
-  note: '19-sharding#the-map',
+  note: '19-sharding#configurations',
   shape: 'story',
   extraRules: ['few-moves'],
   finalCheck: { skip: 'it only calls pure functions' },

@@ -23,7 +23,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 2,
   title: 'a controller that has missed configurations continues from the newest one.',
-  note: '19-sharding#written-once',
+  note: '19-sharding#write-once-configurations',
   shape: 'story',
   cases: CASES,
   witnesses: { missed: 'a different controller wrote three configurations' },

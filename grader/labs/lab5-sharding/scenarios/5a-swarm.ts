@@ -9,7 +9,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 2,
   title: 'over many changes, each configuration makes exactly one requested change.',
-  note: '19-sharding#written-once',
+  note: '19-sharding#write-once-configurations',
   shape: 'swarm',
   seeds: 6,
   witnesses: { long: 'more than ten configurations were written' },

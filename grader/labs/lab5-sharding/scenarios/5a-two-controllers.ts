@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 5,
   title: 'two controllers can change the map at the same time.',
-  note: '19-sharding#written-once',
+  note: '19-sharding#write-once-configurations',
   shape: 'story',
   witnesses: { rivals: 'two controllers got concurrent requests, and both changed the map' },
   async run(story) {

@@ -35,7 +35,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 3,
   title: 'a shard keeps all its data as it moves, even when it returns to an earlier group.',
-  note: '19-sharding#delete',
+  note: '19-sharding#freeze-install-delete',
   shape: 'story',
   cases: CASES,
   witnesses: { back: 'a shard came back to its first owner' },

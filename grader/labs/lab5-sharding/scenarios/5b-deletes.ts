@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['B5'],
   points: 4,
   title: 'a group discards the data of a shard that has migrated away.',
-  note: '19-sharding#delete',
+  note: '19-sharding#deleting-the-old-copy',
   shape: 'story',
   extraRules: ['keeps-nothing', 'deletes-in-time'],
   witnesses: { saved: 'the old owner saved a snapshot after the move' },

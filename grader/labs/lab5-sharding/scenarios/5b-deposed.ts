@@ -13,7 +13,7 @@ export default defineScenario({
   steps: ['B3', 'B5'],
   points: 2,
   title: 'a deposed leader can neither install a shard nor restore a deleted one.',
-  note: '19-sharding#delete',
+  note: '19-sharding#deleting-the-old-copy',
   shape: 'story',
   witnesses: { restored: 'a deposed leader got a snapshot that was made after its shard had left' },
   async run(story) {

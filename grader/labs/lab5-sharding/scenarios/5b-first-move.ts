@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 3,
   title: 'when a shard moves, its keys move with it.',
-  note: '19-sharding#the-three-steps',
+  note: '19-sharding#freeze-install-delete',
   shape: 'story',
   witnesses: { moved: 'four shards with data moved' },
   async run(story) {

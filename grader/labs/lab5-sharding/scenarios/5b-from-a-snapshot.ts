@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 3,
   title: 'a group that restarts still knows which shard it has frozen.',
-  note: '19-sharding#the-three-steps',
+  note: '19-sharding#freeze-install-delete',
   shape: 'story',
   witnesses: { restored: 'a group restarted from a snapshot while its shard was frozen' },
   async run(story) {

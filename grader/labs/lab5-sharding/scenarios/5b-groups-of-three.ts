@@ -5,7 +5,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 3,
   title: 'after a move, every server of the new group has the shard.',
-  note: '19-sharding#the-three-steps',
+  note: '19-sharding#freeze-install-delete',
   shape: 'story',
   witnesses: { another: 'the leader of the new group crashed, and a different server answered' },
   async run(story) {

@@ -33,7 +33,7 @@ export default defineScenario({
   points: 3,
   title:
     'replicas agree on client IDs that stay unique as shards move, and only old sessions expire.',
-  note: '19-sharding#sessions-move-along',
+  note: '19-sharding#session-migration',
   shape: 'story',
   cases: CASES,
   witnesses: { same: 'clerks registered with the same shard before and after it moved' },

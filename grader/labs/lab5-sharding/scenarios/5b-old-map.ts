@@ -11,7 +11,7 @@ export default defineScenario({
   steps: ['B2'],
   points: 4,
   title: 'a clerk finds the owner even with a stale map, and its calls end by their deadlines.',
-  note: '19-sharding#find-the-group',
+  note: '19-sharding#request-routing',
   shape: 'story',
   // Some programs already migrate shards at this step. Enable `moves-by-the-map` so that an
   // incorrect migration is reported directly, instead of showing up as a stall.

@@ -35,7 +35,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 3,
   title: 'other shards are served and retries are paced if a group is down during a move.',
-  note: '19-sharding#the-three-steps',
+  note: '19-sharding#freeze-install-delete',
   shape: 'story',
   extraRules: ['serves-meanwhile', 'asks-seldom'],
   cases: CASES,

@@ -20,7 +20,7 @@ export default defineScenario({
   earlierStep: 'B1',
   points: 1,
   title: 'a group serves its shards again after all of its servers restart.',
-  note: '19-sharding#who-answers',
+  note: '19-sharding#shard-ownership',
   shape: 'story',
   seeds: 3,
   cases: CASES,

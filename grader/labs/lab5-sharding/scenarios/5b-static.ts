@@ -14,7 +14,7 @@ export default defineScenario({
   steps: ['B1'],
   points: 4,
   title: 'a group serves its own shards and rejects requests for the others.',
-  note: '19-sharding#who-answers',
+  note: '19-sharding#shard-ownership',
   shape: 'story',
   cases: CASES,
   witnesses: { refused: 'a group rejected a write, and later received that shard' },

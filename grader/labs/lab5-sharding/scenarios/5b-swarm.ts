@@ -21,7 +21,7 @@ export default defineScenario({
   steps: ['B4', 'B5'],
   points: 2,
   title: 'arbitrary data survives many migrations, even if clients fail and groups restart.',
-  note: '19-sharding#when-a-write-is-lost',
+  note: '19-sharding#debugging-a-lost-write',
   shape: 'swarm',
   seeds: 6,
   witnesses: { long: 'more than ten configurations were written' },

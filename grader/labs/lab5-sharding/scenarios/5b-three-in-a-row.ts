@@ -21,7 +21,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 2,
   title: 'no data is lost if a shard gets a new owner while it is still moving.',
-  note: '19-sharding#the-three-steps',
+  note: '19-sharding#freeze-install-delete',
   shape: 'story',
   cases: CASES,
   witnesses: { moved: 'three configurations in a row moved the same shard' },

@@ -39,7 +39,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 3,
   title: 'only one group serves a read or write that arrives while its shard moves.',
-  note: '19-sharding#who-answers',
+  note: '19-sharding#shard-ownership',
   shape: 'story',
   cases: CASES,
   witnesses: { met: 'a request arrived while its shard was being frozen' },

@@ -9,7 +9,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: 'a controller finishes a migration after all nodes restart in the middle of it.',
-  note: '19-sharding#finish-what-others-began',
+  note: '19-sharding#controller-recovery',
   shape: 'story',
   cases: CASES,
   witnesses: { frozen: 'all nodes restarted in the middle of a migration' },

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: 'a restarted controller finishes the interrupted migration before a new change.',
-  note: '19-sharding#finish-what-others-began',
+  note: '19-sharding#controller-recovery',
   shape: 'story',
   witnesses: { both: 'one controller crashed in a move, and the next one after its own change' },
   async run(story) {

@@ -23,7 +23,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: 'a migration finishes even after a long outage of a group or the directory.',
-  note: '19-sharding#finish-what-others-began',
+  note: '19-sharding#controller-recovery',
   shape: 'swarm',
   seeds: SEEDS,
   cases: CASES,

@@ -6,7 +6,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: "a controller finishes other controllers' migrations before it changes the map.",
-  note: '19-sharding#finish-what-others-began',
+  note: '19-sharding#controller-recovery',
   shape: 'story',
   witnesses: { both: 'one controller crashed after its change, and another changed the map later' },
   async run(story) {

@@ -20,7 +20,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 1,
   title: 'stale and repeated migration requests do no harm, even after a restart.',
-  note: '19-sharding#late-steps',
+  note: '19-sharding#stale-requests-and-fencing',
   shape: 'story',
   cases: CASES,
   witnesses: { late: 'a duplicate of each migration step arrived after a snapshot restore' },

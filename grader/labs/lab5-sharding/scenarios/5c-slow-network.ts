@@ -19,7 +19,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 0,
   title: 'calls and changes finish in time on a slow network, with one server of each group down.',
-  note: '19-sharding#find-the-group',
+  note: '19-sharding#request-routing',
   shape: 'story',
   seeds: 3,
   cases: CASES,

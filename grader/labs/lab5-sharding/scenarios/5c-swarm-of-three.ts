@@ -18,7 +18,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 2,
   title: 'no data is lost if a leader crashes while a shard is frozen.',
-  note: '19-sharding#finish-what-others-began',
+  note: '19-sharding#controller-recovery',
   shape: 'swarm',
   witnesses: { frozen: 'a leader crashed right after its group froze a shard' },
   async run(story) {

@@ -25,7 +25,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 2,
   title: 'operations stay linearizable while shards move and nodes fail.',
-  note: '19-sharding#finish-what-others-began',
+  note: '19-sharding#controller-recovery',
   shape: 'swarm',
   witnesses: {
     moved: 'the map changed three times while faults were injected',

@@ -60,7 +60,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 2,
   title: 'clients and controllers keep working after a group has left and been shut down.',
-  note: '19-sharding#who-is-still-needed',
+  note: '19-sharding#shutting-down-a-group',
   shape: 'story',
   cases: CASES,
   witnesses: { left: 'a group was shut down after its shards had moved' },

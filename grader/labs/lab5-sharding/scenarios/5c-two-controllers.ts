@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 2,
   title: 'a shard that two controllers move at the same time has one owner.',
-  note: '19-sharding#late-steps',
+  note: '19-sharding#stale-requests-and-fencing',
   shape: 'story',
   witnesses: {
     both: 'two controllers moved the shard at the same time',

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 1,
   title: 'a controller moves the shards even if its own `cas` took effect but returned `unknown`.',
-  note: '19-sharding#written-once',
+  note: '19-sharding#write-once-configurations',
   shape: 'story',
   seeds: 2,
   witnesses: { lost: "the replies to a controller's writes were lost for 11 seconds" },

@@ -49,7 +49,7 @@ export default defineScenario({
   steps: ['D1'],
   points: 2,
   title: 'transactions work with many keys and any values, including null and the empty string.',
-  note: '20-transactions#all-or-nothing',
+  note: '20-transactions#multi-key-compare-and-swap',
   shape: 'swarm',
   seeds: 6,
   cases: CASES,

@@ -20,7 +20,7 @@ export default defineScenario({
   steps: ['D3', 'D4'],
   points: 1,
   title: 'duplicates of earlier requests have no effect, in whatever order they arrive.',
-  note: '20-transactions#late-messages',
+  note: '20-transactions#late-lock-requests',
   shape: 'swarm',
   seeds: 10,
   witnesses: { late: 'ten duplicate requests arrived after their transactions had ended' },

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 1,
   title: 'a clerk releases its locks even if the directory has expired its session.',
-  note: '20-transactions#decide-once',
+  note: '20-transactions#replicating-the-decision',
   shape: 'story',
   seeds: 2,
   extraRules: ['tx/unlocks-its-keys'],

@@ -62,7 +62,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 1,
   title: 'a transaction takes effect once and as recorded, even if a message is lost.',
-  note: '20-transactions#decide-once',
+  note: '20-transactions#replicating-the-decision',
   shape: 'story',
   extraRules: ['tx/ends-by-deadline'],
   cases: CASES,

@@ -25,7 +25,7 @@ export default defineScenario({
   steps: ['D4'],
   points: 2,
   title: 'a transaction stays atomic no matter where its client stalls.',
-  note: '20-transactions#the-client-dies',
+  note: '20-transactions#abandoned-locks',
   shape: 'swarm',
   seeds: 24,
   witnesses: { stopped: 'a client stalled in the middle of a transaction' },

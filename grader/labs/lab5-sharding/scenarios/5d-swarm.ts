@@ -23,7 +23,7 @@ export default defineScenario({
   steps: ['D4'],
   points: 2,
   title: 'transactions stay serializable while shards move and nodes fail.',
-  note: '20-transactions#locks-move-along',
+  note: '20-transactions#lock-migration',
   shape: 'swarm',
   seeds: 20,
   witnesses: {

@@ -31,7 +31,7 @@ export default defineScenario({
   steps: ['D3'],
   points: 0,
   title: 'transactions on many shards finish in time, despite rival or dead clerks.',
-  note: '20-transactions#the-client-dies',
+  note: '20-transactions#abandoned-locks',
   shape: 'story',
   seeds: 4,
   cases: CASES,

@@ -116,8 +116,8 @@ export const interruptedMove = (
     `nothing is lost if a controller ${interruption === 'crash' ? 'crashes' : 'pauses'} after ` +
     `${MOMENTS[moment]}.`,
   note: NEEDS_RECOVERY.includes(moment)
-    ? '19-sharding#finish-what-others-began'
-    : '19-sharding#late-steps',
+    ? '19-sharding#controller-recovery'
+    : '19-sharding#stale-requests-and-fencing',
   shape: 'story',
   witnesses: { late: 'a duplicate of each step arrived after a migration was interrupted' },
   async run(story) {

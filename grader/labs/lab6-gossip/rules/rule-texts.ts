@@ -10,7 +10,7 @@ const table = [
     id: 'no-throw',
     sentence: 'A replica never throws an error, even if messages are lost or other replicas crash.',
     from: 'A',
-    note: `${GOSSIP}#always-answer`,
+    note: `${GOSSIP}#eventual-consistency`,
     question:
       'Which line threw the error? What did that line assume about its input, and what ' +
       'guarantees that?',
@@ -19,7 +19,7 @@ const table = [
     id: 'always-answers',
     sentence: 'A replica answers immediately, and rejects only sessions that may be ahead of it.',
     from: 'A',
-    note: `${GOSSIP}#always-answer`,
+    note: `${GOSSIP}#eventual-consistency`,
     question:
       "Does the answer match the types in types.ts? If it's `not-yet`, what does the token " +
       "require that this replica doesn't have?",
@@ -28,7 +28,7 @@ const table = [
     id: 'nothing-invented',
     sentence: 'A read returns only values that were written to its key, with no duplicates.',
     from: 'A',
-    note: `${GOSSIP}#name-each-write`,
+    note: `${GOSSIP}#version-vectors`,
     question:
       'Where does your replica store this value, and which write put it there? Can two ' +
       'different keys or values end up in the same place?',
@@ -37,7 +37,7 @@ const table = [
     id: 'keeps-writes',
     sentence: 'A replica keeps a value until a remove or a put supersedes it.',
     from: 'A',
-    note: `${GOSSIP}#save-before-you-show`,
+    note: `${GOSSIP}#crashes-and-durability`,
     question:
       'Was the write saved before the replica confirmed or showed it, and is it loaded again ' +
       'after a restart? Can a later write reuse its ID or its cell?',
@@ -45,7 +45,7 @@ const table = [
       question:
         'Which code in your replica can drop, overwrite or hide a write? What does it check ' +
         'first?',
-      note: `${GOSSIP}#name-each-write`,
+      note: `${GOSSIP}#version-vectors`,
     },
   },
   {
@@ -61,7 +61,7 @@ const table = [
     id: 'removed-stays-removed',
     sentence: 'A removed or overwritten value reappears only if it is written again.',
     from: 'B',
-    note: `${MERGING}#carts`,
+    note: `${MERGING}#sets-and-tombstones`,
     question:
       'How does your merge tell a removed or replaced value from a new one? What does it do if ' +
       'the remove or put arrives before the write that it supersedes?',
@@ -72,7 +72,7 @@ const table = [
       "After 30 s of calm, connected replicas have each other's writes, even if others are down.",
     from: 'A',
     judgesSpeed: true,
-    note: `${GOSSIP}#compare-and-repair`,
+    note: `${GOSSIP}#anti-entropy`,
     cites: 'Demers et al., Epidemic Algorithms for Replicated Database Maintenance (1987), §1',
     question:
       'Did the write reach this replica? If not, which replica should have sent it again? If it ' +
@@ -82,7 +82,7 @@ const table = [
     id: 'session-goes-forward',
     sentence: 'Every answer to a session reflects everything that the session has written or read.',
     from: 'C',
-    note: `${MERGING}#tokens`,
+    note: `${MERGING}#session-tokens`,
     cites: `${SESSIONS}, §3.1 and §3.2`,
     question:
       'What does the token contain after the earlier call, and how does this replica compare it ' +
@@ -92,7 +92,7 @@ const table = [
     id: 'causes-first',
     sentence: 'A session that has seen a write also sees the writes that it causally depends on.',
     from: 'C2',
-    note: `${MERGING}#causes-first`,
+    note: `${MERGING}#causal-consistency`,
     cites: `${SESSIONS}, §3.3 and §3.4`,
     question:
       'How does a replica know which writes a write depends on? What does it do with a write ' +
@@ -105,7 +105,7 @@ const table = [
     isEfficiencyRule: true,
     needsWholeRun: true,
     judgesSpeed: true,
-    note: `${GOSSIP}#send-only-news`,
+    note: `${GOSSIP}#sending-deltas`,
     question:
       'What grows with the number of writes or replicas? How much of it does the receiver ' +
       'already have, what could be batched, and how often do your periodic loops send?',
@@ -117,7 +117,7 @@ const table = [
     isEfficiencyRule: true,
     needsWholeRun: true,
     judgesSpeed: true,
-    note: `${GOSSIP}#batch-and-route`,
+    note: `${GOSSIP}#batching-and-overlay-networks`,
     question:
       'How many hops does a write take, and how long does it wait before each one? Which route ' +
       'does it take if a replica is down?',

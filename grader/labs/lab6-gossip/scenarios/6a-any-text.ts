@@ -9,7 +9,7 @@ export default defineScenario({
   steps: ['A1'],
   points: 2,
   title: 'any string can be a key or an item, and an item added twice is listed once.',
-  note: '25-gossip#name-each-write',
+  note: '25-gossip#version-vectors',
   shape: 'story',
   cases: CASES,
   witnesses: { added: 'all adds were confirmed' },

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 2,
   title: 'a replica keeps its adds if it crashes between any two of its saves.',
-  note: '25-gossip#save-before-you-show',
+  note: '25-gossip#crashes-and-durability',
   shape: 'story',
   witnesses: { crashed: 'a replica crashed at the end of a save' },
   seeds: 4,

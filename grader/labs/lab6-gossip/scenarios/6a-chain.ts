@@ -51,7 +51,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 3,
   title: 'adds cross a chain of five replicas, even if messages arrive in reverse order.',
-  note: '25-gossip#compare-and-repair',
+  note: '25-gossip#anti-entropy',
   shape: 'story',
   cases: CASES,
   witnesses: { crossed: 'an add reached the other end of the chain' },

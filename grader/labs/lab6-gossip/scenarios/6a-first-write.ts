@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A1'],
   points: 2,
   title: 'on a reliable network, every replica shows an add that any of them confirmed.',
-  note: '25-gossip#tell-the-others',
+  note: '25-gossip#sending-each-write-to-everyone',
   shape: 'story',
   witnesses: { shown: 'all replicas showed the items' },
   async run(story) {

@@ -10,7 +10,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 2,
   title: 'a replica catches up after being partitioned for minutes.',
-  note: '25-gossip#compare-and-repair',
+  note: '25-gossip#anti-entropy',
   shape: 'story',
   cases: CASES,
   witnesses: { back: 'the reconnected replica showed the writes that it had missed' },

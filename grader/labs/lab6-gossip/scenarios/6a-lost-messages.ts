@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A2'],
   points: 3,
   title: 'all adds reach all replicas, even if half of the messages were lost.',
-  note: '25-gossip#compare-and-repair',
+  note: '25-gossip#anti-entropy',
   shape: 'story',
   witnesses: { lost: 'a message was lost' },
   async run(story) {

@@ -9,7 +9,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 3,
   title: 'a restarted replica still has the writes it confirmed or showed, and forwards them.',
-  note: '25-gossip#save-before-you-show',
+  note: '25-gossip#crashes-and-durability',
   shape: 'story',
   cases: CASES,
   witnesses: { passedOn: 'an add reached a replica while its origin was down' },

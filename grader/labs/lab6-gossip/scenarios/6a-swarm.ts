@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['A3'],
   points: 5,
   title: 'no add is lost under random crashes, partitions and message delays.',
-  note: '25-gossip#save-before-you-show',
+  note: '25-gossip#crashes-and-durability',
   shape: 'swarm',
   witnesses: { cutOff: 'a crash interrupted an add, and at least 20 other adds were confirmed' },
   seeds: 20,

@@ -16,7 +16,7 @@ export default defineScenario({
   steps: ['B2'],
   points: 4,
   title: 'each register keeps its own concurrent puts until a later put replaces them.',
-  note: '26-merging#siblings',
+  note: '26-merging#registers-and-siblings',
   shape: 'story',
   cases: CASES,
   witnesses: { siblings: 'a register showed two values' },

@@ -18,7 +18,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 2,
   title: 'a remove or put supersedes only the right values, even if strings are similar.',
-  note: '26-merging#carts',
+  note: '26-merging#sets-and-tombstones',
   shape: 'story',
   cases: CASES,
   witnesses: { empty: 'the cart was empty after the last remove' },

@@ -16,7 +16,7 @@ export default defineScenario({
   steps: ['B3'],
   points: 3,
   title: 'a stale replica or a delayed message brings back no removed or replaced value.',
-  note: '26-merging#carts',
+  note: '26-merging#sets-and-tombstones',
   shape: 'story',
   cases: CASES,
   witnesses: { stale: 'a replica still showed the item after the remove' },

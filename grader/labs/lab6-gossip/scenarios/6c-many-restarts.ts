@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 0,
   title: 'tokens stay small across restarts, and any replica accepts them within 30 s.',
-  note: '26-merging#tokens',
+  note: '26-merging#session-tokens',
   shape: 'story',
   witnesses: { served: 'the far end of a chain served the session' },
   seeds: 4,

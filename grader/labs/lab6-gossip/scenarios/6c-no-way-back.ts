@@ -24,7 +24,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 5,
   title: 'a session that moves to a stale replica never reads an older value than before.',
-  note: '26-merging#tokens',
+  note: '26-merging#session-tokens',
   shape: 'story',
   cases: CASES,
   witnesses: { stale: 'a session moved to a replica that still showed a removed item' },

@@ -9,7 +9,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 5,
   title: 'a session that moves across a partition either reads its own write or is told to wait.',
-  note: '26-merging#tokens',
+  note: '26-merging#session-tokens',
   shape: 'story',
   cases: CASES,
   witnesses: { stale: 'a session moved to a replica that lacked its write' },

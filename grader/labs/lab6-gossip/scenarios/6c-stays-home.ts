@@ -35,7 +35,7 @@ export default defineScenario({
   steps: ['C1'],
   points: 4,
   title: 'an isolated replica keeps serving its own sessions, and their tokens stay small.',
-  note: '26-merging#tokens',
+  note: '26-merging#session-tokens',
   shape: 'story',
   cases: CASES,
   witnesses: { served: 'the isolated replica confirmed all writes' },

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['C2'],
   points: 6,
   title: 'session guarantees hold under random crashes, partitions and message delays.',
-  note: '26-merging#causes-first',
+  note: '26-merging#causal-consistency',
   shape: 'swarm',
   witnesses: {
     moves: 'sessions switched replicas at least 10 times, and 20 writes were confirmed',

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 5,
   title: 'adds still spread, with few messages, after the busiest of 25 replicas has crashed.',
-  note: '25-gossip#batch-and-route',
+  note: '25-gossip#batching-and-overlay-networks',
   shape: 'story',
   witnesses: { timed: 'the delays of adds were measured' },
   seeds: 2,

@@ -11,7 +11,7 @@ export default defineScenario({
   steps: ['D1', 'D2'],
   points: 3,
   title: 'a replica catches up on more writes than fit in one datagram.',
-  note: '25-gossip#send-only-news',
+  note: '25-gossip#sending-deltas',
   shape: 'story',
   cases: CASES,
   witnesses: { back: 'the replica showed the last add that it had missed' },

@@ -15,7 +15,7 @@ export default defineScenario({
   earlierStep: 'A2',
   points: 0,
   title: 'adds cross a chain of five replicas in 30 s, even if the store has up to 20 others.',
-  note: '25-gossip#compare-and-repair',
+  note: '25-gossip#anti-entropy',
   shape: 'story',
   cases: CASES,
   witnesses: { crossed: 'an add reached the other end of the chain' },

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['D1'],
   points: 5,
   title: 'replicating new writes takes few bytes, even if the store is large.',
-  note: '25-gossip#send-only-news',
+  note: '25-gossip#sending-deltas',
   shape: 'story',
   witnesses: { counted: 'the bytes of 100 writes were counted' },
   seeds: 3,

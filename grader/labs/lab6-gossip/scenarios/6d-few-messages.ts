@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['D2'],
   points: 7,
   title: 'an add reaches all 25 replicas quickly, with few messages and bytes.',
-  note: '25-gossip#batch-and-route',
+  note: '25-gossip#batching-and-overlay-networks',
   shape: 'story',
   witnesses: { timed: 'the delays of adds were measured' },
   seeds: 2,

@@ -4,7 +4,7 @@ export default defineScenario({
   steps: ['E1'],
   points: 10,
   title: 'adds reach all 25 replicas within the tightest limits on delay, messages and bytes.',
-  note: '25-gossip#batch-and-route',
+  note: '25-gossip#batching-and-overlay-networks',
   shape: 'story',
   witnesses: { timed: 'the delays of adds were measured' },
   seeds: 2,

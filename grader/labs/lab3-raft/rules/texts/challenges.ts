@@ -91,7 +91,7 @@ export const challengeRuleTexts = [
     sentence: 'A read sees every command that was committed before the read began.',
     from: 'E3',
     onRequest: true,
-    note: `${CHALLENGES}#reads`,
+    note: `${CHALLENGES}#reads-without-the-log`,
     cites: READS,
     question:
       'Before your leader answers a read, how does it know that its commitIndex covers ' +
@@ -103,7 +103,7 @@ export const challengeRuleTexts = [
       'A leader answers a read only after fresh replies confirm that it is still the leader.',
     from: 'E3',
     onRequest: true,
-    note: `${CHALLENGES}#reads`,
+    note: `${CHALLENGES}#reads-without-the-log`,
     cites: READS,
     question:
       'Which replies does your leader count for a read? When were their requests sent, and can ' +
@@ -115,7 +115,7 @@ export const challengeRuleTexts = [
     from: 'E3',
     judgesSpeed: true,
     onRequest: true,
-    note: `${CHALLENGES}#reads`,
+    note: `${CHALLENGES}#reads-without-the-log`,
     cites: READS,
     question:
       'How many replies does your leader need for a read? What happens if they never arrive?',
@@ -128,7 +128,7 @@ export const challengeRuleTexts = [
     from: 'E3',
     judgesSpeed: true,
     onRequest: true,
-    note: `${CHALLENGES}#reads`,
+    note: `${CHALLENGES}#reads-without-the-log`,
     cites: READS,
     question:
       'Which conditions make your `readIndex` keep waiting or return `undefined`? Which one ' +
@@ -141,7 +141,7 @@ export const challengeRuleTexts = [
       'change.',
     from: 'E4',
     onRequest: true,
-    note: `${CHANGES}#one-at-a-time`,
+    note: `${CHANGES}#single-server-changes`,
     cites: CHANGE,
     question:
       'How many servers does your leader add or remove in one change? Is the previous change ' +
@@ -152,7 +152,7 @@ export const challengeRuleTexts = [
     sentence: 'A leader changes the configuration only after committing an entry in its own term.',
     from: 'E4',
     onRequest: true,
-    note: `${CHANGES}#one-at-a-time`,
+    note: `${CHANGES}#single-server-changes`,
     cites: 'Ongaro, message to raft-dev of 10 July 2015',
     question:
       'Could an earlier leader have started a membership change that your new leader does not ' +
@@ -163,7 +163,7 @@ export const challengeRuleTexts = [
     sentence: 'A server counts majorities using the newest configuration in its log.',
     from: 'E4',
     onRequest: true,
-    note: `${CHANGES}#who-is-in`,
+    note: `${CHANGES}#configurations-in-the-log`,
     cites: CHANGE,
     question:
       'Which list of members defines a majority in your code, and when does that list change?',
@@ -173,7 +173,7 @@ export const challengeRuleTexts = [
     sentence: 'A leader steps down when its own removal is committed.',
     from: 'E4',
     onRequest: true,
-    note: `${CHANGES}#newcomers-and-those-who-leave`,
+    note: `${CHANGES}#new-and-removed-servers`,
     cites: 'Ongaro, dissertation §4.2.2',
     question:
       'When a membership change is committed, does your leader check whether it is still a member?',
@@ -183,7 +183,7 @@ export const challengeRuleTexts = [
     sentence: 'A leader that removes itself remains leader until that change is committed.',
     from: 'E4',
     explainsVacuous: true,
-    note: `${CHANGES}#newcomers-and-those-who-leave`,
+    note: `${CHANGES}#new-and-removed-servers`,
     cites: 'Ongaro, dissertation §4.2.2',
     question: 'What makes your leader step down after it has appended its own removal?',
   },
@@ -192,7 +192,7 @@ export const challengeRuleTexts = [
     sentence: "A snapshot lists the servers that were members at the snapshot's last entry.",
     from: 'E4',
     onRequest: true,
-    note: `${CHANGES}#from-before`,
+    note: `${CHANGES}#review-questions`,
     cites: 'Ongaro, dissertation §5.1',
     question:
       "Where does a snapshot's `servers` come from? Is that the configuration at the snapshot's " +
@@ -204,7 +204,7 @@ export const challengeRuleTexts = [
     from: 'E4',
     judgesSpeed: true,
     onRequest: true,
-    note: `${CHANGES}#one-at-a-time`,
+    note: `${CHANGES}#single-server-changes`,
     cites: CHANGE,
     question:
       'Which conditions make your `changeServers` return `undefined`? Which one holds here?',
@@ -217,7 +217,7 @@ export const challengeRuleTexts = [
     from: 'E4',
     judgesSpeed: true,
     onRequest: true,
-    note: `${CHANGES}#newcomers-and-those-who-leave`,
+    note: `${CHANGES}#new-and-removed-servers`,
     cites: 'Ongaro, dissertation §4.2.1',
     question: 'Which servers does your leader send entries to? When does that list change?',
   },

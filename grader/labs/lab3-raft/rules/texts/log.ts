@@ -44,7 +44,7 @@ export const logRuleTexts = [
     id: 'ack-durable',
     sentence: 'A follower saves new entries before it acknowledges them.',
     from: 'B1',
-    note: `${DISK}#before-the-answer`,
+    note: `${DISK}#save-before-you-reply`,
     cites: 'Raft, Figure 2',
     question:
       'Suppose your follower acknowledges entries and then crashes. Are these entries on its disk?',
@@ -56,7 +56,7 @@ export const logRuleTexts = [
     id: 'log-matching',
     sentence: 'If two logs have the same term at an index, they are identical up to that index.',
     from: 'B1',
-    note: `${SAFETY}#log-matching`,
+    note: `${NOTE}#consistency-check`,
     cites: 'Raft §5.3, Figure 3',
     question: 'How does your follower calculate the index of each new entry?',
   },
@@ -64,7 +64,7 @@ export const logRuleTexts = [
     id: 'entry-origin',
     sentence: 'Only the leader of a term creates entries in that term.',
     from: 'B1',
-    note: `${NOTE}#propose`,
+    note: `${NOTE}#proposing-a-command`,
     cites: 'Raft §5.3',
     question:
       'Which line of your code creates new entries? Can that line run on a server that is not ' +
@@ -74,7 +74,7 @@ export const logRuleTexts = [
     id: 'leader-append-only',
     sentence: 'A leader never removes or changes entries in its own log.',
     from: 'B2',
-    note: `${SAFETY}#log-matching`,
+    note: `${NOTE}#nextindex-and-matchindex`,
     cites: 'Raft, Figure 3',
     question: 'Which lines of your code can shorten the log? Can they run on a leader?',
   },
@@ -82,7 +82,7 @@ export const logRuleTexts = [
     id: 'names-own-entry',
     sentence: "A leader's prevLogIndex and prevLogTerm refer to an entry in its own log.",
     from: 'B2',
-    note: `${NOTE}#next-index`,
+    note: `${NOTE}#nextindex-and-matchindex`,
     cites: 'Raft, Figure 2: AppendEntries',
     question:
       'How does your leader compute prevLogIndex and prevLogTerm? Which lines change nextIndex, ' +
@@ -92,7 +92,7 @@ export const logRuleTexts = [
     id: 'next-index-backs-off',
     sentence: 'If a follower rejects entries, the leader sends earlier entries or a snapshot.',
     from: 'B2',
-    note: `${NOTE}#next-index`,
+    note: `${NOTE}#nextindex-and-matchindex`,
     cites: 'Raft §5.3',
     question:
       'How does nextIndex change when a follower rejects entries? Could a late reply raise ' +
@@ -102,7 +102,7 @@ export const logRuleTexts = [
     id: 'propose-index',
     sentence: '`propose` returns the index and term at which the command was appended.',
     from: 'B2',
-    note: `${NOTE}#propose`,
+    note: `${NOTE}#proposing-a-command`,
     cites: 'Raft §5.3',
     question:
       'Does `propose` read the index before or after it appends the command? What if two ' +
@@ -113,7 +113,7 @@ export const logRuleTexts = [
     sentence: 'A leader accepts every proposal, except during a leadership transfer.',
     from: 'B2',
     judgesSpeed: true,
-    note: `${NOTE}#propose`,
+    note: `${NOTE}#proposing-a-command`,
     cites: 'Raft §5.3, Figure 2',
     question: 'Which conditions make your `propose` return undefined? Can one be true on a leader?',
   },
@@ -132,7 +132,7 @@ export const logRuleTexts = [
     sentence:
       'A log contains only proposed commands, without extra copies, and up to one no-op per term.',
     from: 'B2',
-    note: `${NOTE}#propose`,
+    note: `${NOTE}#proposing-a-command`,
     question:
       'Which lines of your code append entries? Does each entry come from exactly one call to ' +
       '`propose`, apart from the no-op that a new leader may append?',
@@ -143,7 +143,7 @@ export const logRuleTexts = [
     from: 'B4',
     judgesSpeed: true,
     onRequest: true,
-    note: `${NOTE}#back-up-fast`,
+    note: `${NOTE}#fast-backtracking`,
     cites: 'Raft §5.3, last paragraphs',
     question:
       'When a follower rejects entries, what does its reply tell the leader about the ' +
@@ -155,7 +155,7 @@ export const logRuleTexts = [
     from: 'B2',
     judgesSpeed: true,
     onRequest: true,
-    note: `${NOTE}#next-index`,
+    note: `${NOTE}#nextindex-and-matchindex`,
     cites: 'Raft §5.3',
     question: 'After your leader has lowered nextIndex, which line sends the next request?',
   },
@@ -165,7 +165,7 @@ export const logRuleTexts = [
     from: 'C3',
     judgesSpeed: true,
     onRequest: true,
-    note: `${DISK}#thrift`,
+    note: `${DISK}#fewer-saves`,
     question:
       'Before your server saves, does it check whether anything has changed? Does a heartbeat ' +
       'change anything?',
@@ -177,7 +177,7 @@ export const logRuleTexts = [
     judgesSpeed: true,
     onRequest: true,
     needsWholeRun: true,
-    note: `${NOTE}#budgets`,
+    note: `${NOTE}#retries-batching-and-pipelining`,
     question:
       'Which events make your leader send a message? What does it do while a follower does not ' +
       'reply?',
@@ -189,7 +189,7 @@ export const logRuleTexts = [
     judgesSpeed: true,
     onRequest: true,
     needsWholeRun: true,
-    note: `${NOTE}#budgets`,
+    note: `${NOTE}#retries-batching-and-pipelining`,
     question:
       'Which entries does your leader put into each message? Does the follower already have ' +
       'some of them?',

@@ -83,7 +83,7 @@ const sections = [
 ].join('\n\n');
 
 describe('the sections of a note', () => {
-  const front = '---\ntitle: Coins\nlab: 1\nreads:\nafter: 00-start\nminutes: 10\n---\n';
+  const front = '---\ntitle: Coins\nminutes: 10\n---\n';
 
   it.each([
     ['first', 'Tossing a coin'],
@@ -137,16 +137,16 @@ describe('the sections of a note', () => {
 });
 
 describe('the front matter of a note', () => {
-  const front = 'title: "Start here"\nlab: 1\nreads:\nafter:\nminutes: 10\n';
+  const front = 'title: "Start here"\nminutes: 10\n';
 
-  it('has five keys', () => {
+  it('has two keys', () => {
     expect(notesIn({ 'notes/00-start.md': `---\n${front}---\n${sections}` })).toEqual([]);
     expect(notesIn({ 'notes/glossary.md': '# Glossary\n' })).toEqual([]);
   });
 
   it.each([
     ['# Start\n', 'has no front matter'],
-    [`---\n${front.replace('lab: 1\n', '')}---\n`, 'lacks "lab"'],
+    [`---\n${front.replace('minutes: 10\n', '')}---\n`, 'lacks "minutes"'],
     [`---\n${front}author: me\n---\n`, 'has "author"'],
     [`---\n${front.replace('"Start here"', '')}---\n`, 'says nothing under "title"'],
   ])('is rejected: %j', (text, why) => {
@@ -198,5 +198,17 @@ describe('reading times', () => {
     expect(checkIndex(sentence, sentence)).toEqual([]);
     expect(checkIndex('About 500 words, or 5 minutes of reading.', sentence)).toEqual([problem]);
     expect(checkIndex(sentence, '')).toEqual([problem]);
+  });
+
+  it('of the short route include a total', () => {
+    const sentence = 'About 1,000 words, or 10 minutes of reading.';
+    const sitting = `## One\n${sentence}\n\n|read|\n|-|\n|[a](01-a.md)|`;
+    const checkRoute = (total) =>
+      timesIn({
+        'notes/01-a.md': note('10', words(1200)),
+        'notes/short-route.md': `# Route\n${total}\n${sitting}`,
+      });
+    expect(checkRoute(sentence)).toEqual([]);
+    expect(checkRoute('Soon.')).toEqual([expect.stringContaining('notes/short-route.md:1 lacks')]);
   });
 });
