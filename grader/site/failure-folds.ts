@@ -3,7 +3,7 @@ import type { StepStatus } from '../engine/parent/score/lab-status.ts';
 import { loadKit } from '../labs/run-scenario.ts';
 import { readLastReport, type GradeReport } from '../practice/saved/grade-reports.ts';
 import { html, type Html } from './html.ts';
-import type { LabProgress } from './progress.ts';
+import type { LabProgress } from '../practice/read-progress.ts';
 import { findRuleUrl } from './rules-page.ts';
 
 /** Later failures often follow from the first ones. */

@@ -7,7 +7,7 @@ import { html, Html } from './html.ts';
 import { renderLabCards } from './lab-cards.ts';
 import { DESCRIPTION, type PageBody } from './page-layout.ts';
 import { findUnfinishedLab, findStepToShow } from '../engine/parent/score/lab-status.ts';
-import type { Progress } from './progress.ts';
+import type { Progress } from '../practice/read-progress.ts';
 import { findStartUrl, findStepUrl } from './step-url.ts';
 
 type CallToAction = {

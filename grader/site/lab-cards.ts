@@ -3,7 +3,7 @@ import type { Part } from '../labs/index.ts';
 import { readCostPlot, renderCostPlot } from './cost-plot.ts';
 import { readSource, type Chapter, type SitePage } from './course.ts';
 import { html, type Html } from './html.ts';
-import { pointsOf, type LabProgress, type Progress } from './progress.ts';
+import { pointsOf, type LabProgress, type Progress } from '../practice/read-progress.ts';
 import { STEP_STYLES } from './page/step-styles.ts';
 import { findLabPage, findStepUrl } from './step-url.ts';
 import { renderFailureFolds } from './failure-folds.ts';

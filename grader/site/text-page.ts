@@ -10,7 +10,8 @@ import { html, type Html } from './html.ts';
 import { listOwnNames } from '../publish/course-tree.ts';
 import type { SiteLinks } from './links.ts';
 import type { PageBody } from './page-layout.ts';
-import { isUnlocked, type Progress } from './progress.ts';
+import { isUnlocked } from './is-unlocked.ts';
+import type { Progress } from '../practice/read-progress.ts';
 import { renderMarkdown } from './render-markdown.ts';
 
 const listRequiredSteps = ({ lab }: SitePage): string[] =>

@@ -1,5 +1,5 @@
 /** Asks the instructor about changes to a column that may be intended, but could cost a grade. */
-import { quote } from '../submission/items.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import { showKey } from '../tables/cells.ts';
 import { pairColumns } from '../tables/pair-columns.ts';
 import { isPlaceholder, isSameGrade } from '../tables/statuses.ts';

@@ -1,5 +1,5 @@
 /** Checks that each assignment is still in its own column. */
-import { quote } from '../submission/items.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import { listKeys, showKey } from '../tables/cells.ts';
 import { findTitle, isSameName } from '../tables/gradebook-column.ts';
 import { hasColumnId, pairColumns } from '../tables/pair-columns.ts';

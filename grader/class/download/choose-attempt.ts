@@ -3,9 +3,9 @@ import path from 'node:path';
 import { listLabFiles } from '../../engine/parent/submission/dependency-labs.ts';
 import type { Lab } from '../../labs/index.ts';
 import { digestProgram, isOnlyInLedger } from './merge-attempts.ts';
-import { toInstant, type Moment } from './parse-time.ts';
-import type { Attempt } from './read-download.ts';
-import { quote } from '../submission/items.ts';
+import { toInstant, type Moment } from '../../uploads/download/parse-time.ts';
+import type { Attempt } from './attempt.ts';
+import { quote } from '../../uploads/submission/items.ts';
 
 export type AttemptChoice = {
   /** Undefined if no attempt contains the lab, or if the instructor has to decide. */

@@ -5,9 +5,9 @@
 import { listReleasedTexts } from '../../course/skeletons.ts';
 import { listDependencyLabs } from '../../engine/parent/submission/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
-import type { Attempt } from './read-download.ts';
+import type { Attempt } from './attempt.ts';
 import { addTo } from '../tables/people.ts';
-import { explainNoLab } from '../submission/read-labs.ts';
+import { explainNoLab } from '../../uploads/submission/read-labs.ts';
 import { digestOf, type LedgerEntry, type Ledger } from '../ledger/ledger.ts';
 
 export const isOnlyInLedger = ({ history }: Attempt): boolean => history?.isOnlyInLedger === true;

@@ -7,7 +7,7 @@ import {
 } from '../job/grade-job.ts';
 import type { GradeTarget } from '../../kit/manifest.ts';
 import type { Journal } from './journal.ts';
-import type { ClassSubmission } from '../download/read-download.ts';
+import type { ClassSubmission } from '../../uploads/download/read-download.ts';
 import { explainFailedWrite } from '../tables/class-files.ts';
 import { ThrottledWriter } from '../tables/throttled-writer.ts';
 

@@ -21,9 +21,9 @@ import { ASSERTION } from '../../engine/run/verdict.ts';
 import { openSuitePool, type CustomSuite } from '../../suites/load-suite.ts';
 import type { GradeTarget, Part } from '../../kit/manifest.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
-import type { FilesByLab } from '../submission/choose-files.ts';
+import type { FilesByLab } from '../../uploads/submission/choose-files.ts';
 import { packReport } from './student-report.ts';
-import { placeLabs, unpackLabs } from '../submission/unpack-labs.ts';
+import { placeLabs, unpackLabs } from '../../uploads/submission/unpack-labs.ts';
 import { FileGuard } from './file-guard.ts';
 
 /** How many hosts (sandboxed processes) a submission may use while it shares the machine. */

@@ -3,7 +3,7 @@
  * or just an assignment title or group name. A platform names all files the same way, so we check
  * what the other submissions have in the same position.
  */
-import type { Sender } from '../download/platform-names.ts';
+import type { Sender } from '../../uploads/download/platform-names.ts';
 import { LONG_NUMBER, type Match } from './match-plain-name.ts';
 import type { People } from '../tables/people.ts';
 import { splitPlainWords } from '../tables/spelling.ts';

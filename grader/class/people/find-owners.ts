@@ -2,9 +2,9 @@
 import path from 'node:path';
 import { UsageError } from '../../util/usage-error.ts';
 import { matchStudents } from './match-students.ts';
-import type { Attempt } from '../download/read-download.ts';
+import type { Attempt } from '../download/attempt.ts';
 import { warnAboutRoundedIds, type Roster } from '../tables/roster.ts';
-import { quote } from '../submission/items.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import { isOnlyInLedger, listEntries } from '../download/merge-attempts.ts';
 import {
   findDecidedStudents,

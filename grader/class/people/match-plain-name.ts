@@ -1,6 +1,6 @@
 /** Matches a free-form file name, such as `ada_4711_lab3` or `lab1-ada`, to a student. */
 import { LABS } from '../../labs/index.ts';
-import { quote } from '../submission/items.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import { listRows, type IdHit, type People } from '../tables/people.ts';
 import { dropAccents, splitPlainWords } from '../tables/spelling.ts';
 

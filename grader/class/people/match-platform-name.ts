@@ -1,6 +1,6 @@
 /** Matches the names and IDs from Canvas, Moodle, Brightspace and Gradescope to the roster. */
-import type { Sender, Submitter } from '../download/platform-names.ts';
-import { quote } from '../submission/items.ts';
+import type { Sender, Submitter } from '../../uploads/download/platform-names.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import {
   checkAdjacentWords,
   DISAGREEMENT,

@@ -1,5 +1,5 @@
 /** Matches submissions to students. Ambiguous cases are left for the instructor to decide. */
-import type { Sender } from '../download/platform-names.ts';
+import type { Sender } from '../../uploads/download/platform-names.ts';
 import { acceptTitles } from './accept-titles.ts';
 import {
   checkAdjacentWords,
@@ -12,7 +12,7 @@ import {
 import { findNamedRows, matchPlatformName, type NameOrder } from './match-platform-name.ts';
 import { addTo, listRows, People } from '../tables/people.ts';
 import { splitName, splitPlainWords } from '../tables/spelling.ts';
-import type { Attempt } from '../download/read-download.ts';
+import type { Attempt } from '../download/attempt.ts';
 import type { Roster } from '../tables/roster.ts';
 
 /** The fields of an attempt that can identify its author. */

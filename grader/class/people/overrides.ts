@@ -1,7 +1,7 @@
 /** Parses the rows of the decisions file that set a deadline, submission time or score. */
 import { UsageError } from '../../util/usage-error.ts';
-import { parseDeadline, parseMoment, type Moment } from '../download/parse-time.ts';
-import { quote } from '../submission/items.ts';
+import { parseDeadline, parseMoment, type Moment } from '../../uploads/download/parse-time.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import type { Decision } from './decision.ts';
 
 export type Override = Decision & {

@@ -1,5 +1,5 @@
 /** Finds the teams that students belong to, so that members can share their uploads. */
-import type { Attempt } from '../download/read-download.ts';
+import type { Attempt } from '../download/attempt.ts';
 import { addTo } from '../tables/people.ts';
 
 /** A roster row index, or a unique string for someone who isn't on the roster. */

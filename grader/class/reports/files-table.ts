@@ -2,8 +2,8 @@
 import type { ClassList, Student } from '../people/class-list.ts';
 import { showAttempt } from '../download/choose-attempt.ts';
 import { addTo } from '../tables/people.ts';
-import type { Attempt } from '../download/read-download.ts';
-import { explainNoLab } from '../submission/read-labs.ts';
+import type { Attempt } from '../download/attempt.ts';
+import { explainNoLab } from '../../uploads/submission/read-labs.ts';
 import { FILES_HEADER } from '../tables/class-files.ts';
 
 type Outcome = 'graded' | 'superseded' | 'refused' | 'in doubt' | 'not used';

@@ -9,8 +9,8 @@ import { chooseScenarios } from '../../engine/parent/scenarios/choose-scenarios.
 import type { GradeTarget, Lab } from '../../kit/manifest.ts';
 import { readBehavior, type Behaviors } from './behavior.ts';
 import { listAnswerPrograms } from './list-answer-programs.ts';
-import type { ClassSubmission } from '../download/read-download.ts';
-import { unpackLabs } from '../submission/unpack-labs.ts';
+import type { ClassSubmission } from '../../uploads/download/read-download.ts';
+import { unpackLabs } from '../../uploads/submission/unpack-labs.ts';
 import { createSeed } from '../../engine/protocol/seeds.ts';
 
 /** The number of events to keep per run. More wouldn't improve the comparison. */

@@ -3,7 +3,7 @@ import { formatCell, isFormula } from '../../formats/csv.ts';
 import { UsageError } from '../../util/usage-error.ts';
 import type { CsvLine } from './csv.ts';
 import { isPointsPossible, type Roster } from './roster.ts';
-import { quote } from '../submission/items.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import { encodeText } from '../../util/decode-text.ts';
 
 const simplify = (name: string): string =>

@@ -1,11 +1,11 @@
 /** Matches the students in two grade tables, for `npm run class diff`. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { parsePlainName, parsePlatformName } from '../download/platform-names.ts';
+import { parsePlainName, parsePlatformName } from '../../uploads/download/platform-names.ts';
 import type { Journal } from '../grading/journal.ts';
 import { addTo } from '../tables/people.ts';
 import { pairPeople, type Person } from '../tables/same-person.ts';
-import { stripArchiveExtension } from '../submission/archives.ts';
+import { stripArchiveExtension } from '../../uploads/submission/archives.ts';
 import { readCell } from '../tables/cells.ts';
 import type { ClassFiles } from '../tables/class-files.ts';
 import { parseCsv } from '../tables/csv.ts';

@@ -1,7 +1,7 @@
 /** Keeps a column's saved state attached to it when its header changes in the gradebook. */
 import { UsageError } from '../../util/usage-error.ts';
 import type { Roster } from '../tables/roster.ts';
-import { quote } from '../submission/items.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import { listKeys, showKey } from '../tables/cells.ts';
 import { pairColumns, type ColumnPairs } from '../tables/pair-columns.ts';
 import type { Ledger, StudentRecord } from '../ledger/ledger.ts';

@@ -4,8 +4,12 @@
  */
 import path from 'node:path';
 import { UsageError } from '../../util/usage-error.ts';
-import { parsePlainName, parsePlatformName, type ParsedName } from '../download/platform-names.ts';
-import type { Attempt } from '../download/read-download.ts';
+import {
+  parsePlainName,
+  parsePlatformName,
+  type ParsedName,
+} from '../../uploads/download/platform-names.ts';
+import type { Attempt } from '../download/attempt.ts';
 import { isSuspectZero } from '../job/grade-job.ts';
 import type { Journal, JournalLine } from '../grading/journal.ts';
 import type { Owner } from '../people/find-owners.ts';

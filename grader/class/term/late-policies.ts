@@ -1,8 +1,8 @@
 /** Finds the deadline and the penalty that apply to each student, and checks the extensions. */
 import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../../util/usage-error.ts';
-import { formatMoment } from '../download/parse-time.ts';
-import type { Attempt } from '../download/read-download.ts';
+import { formatMoment } from '../../uploads/download/parse-time.ts';
+import type { Attempt } from '../download/attempt.ts';
 import type { GradeColumn } from '../grading/grade-class.ts';
 import type { Journal } from '../grading/journal.ts';
 import type { ClassList, FindPolicy, Student } from '../people/class-list.ts';

@@ -1,5 +1,5 @@
 /** Links each student to their saved record in the ledger, even if the roster has changed. */
-import type { Attempt } from '../download/read-download.ts';
+import type { Attempt } from '../download/attempt.ts';
 import type { MatchHistory, Owner, Owners } from '../people/find-owners.ts';
 import { pairPeople, type Person } from '../tables/same-person.ts';
 import { normalizeId, splitName } from '../tables/spelling.ts';

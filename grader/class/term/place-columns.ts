@@ -1,6 +1,6 @@
 /** Attaches the ledger's state and each grade item's names to the columns of the current export. */
 import type { Roster } from '../tables/roster.ts';
-import { quote } from '../submission/items.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import { showKey, type Layout } from '../tables/cells.ts';
 import { findTitle } from '../tables/gradebook-column.ts';
 import type { ColumnPairs } from '../tables/pair-columns.ts';

@@ -3,7 +3,7 @@
  * same file, and resaving a copy removes its mark. The run goes by the likelier explanation, and
  * the ledger remembers enough to ask the instructor once the difference affects a grade.
  */
-import { quote } from '../submission/items.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import { isSameCell, readNumber } from '../tables/cells.ts';
 import { isPlaceholder } from '../tables/statuses.ts';
 import type { BackupFiles } from './backups.ts';

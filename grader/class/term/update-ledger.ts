@@ -1,10 +1,10 @@
 /** Brings the ledger up to date with this run's gradebook columns, roster and submissions. */
 import { UsageError } from '../../util/usage-error.ts';
-import type { Attempt } from '../download/read-download.ts';
+import type { Attempt } from '../download/attempt.ts';
 import { findNamedStudents } from '../people/decisions.ts';
 import { findOwners, type MatchHistory, type Owner, type Owners } from '../people/find-owners.ts';
 import { warnAboutRoundedIds, type Roster } from '../tables/roster.ts';
-import { quote } from '../submission/items.ts';
+import { quote } from '../../uploads/submission/items.ts';
 import { readCells, showKey, type Layout } from '../tables/cells.ts';
 import { hasOwnDecisions, relativeToTable } from '../tables/class-files.ts';
 import { placeColumns, type PlacedColumns } from './place-columns.ts';

@@ -1,4 +1,4 @@
-import { readProgress, type LabProgress } from '../../site/progress.ts';
+import { readProgress, type LabProgress } from '../../practice/read-progress.ts';
 import { progressLines } from '../../formats/text/progress-lines.ts';
 import { detectStyle } from '../../formats/text/terminal-style.ts';
 import { createPrinter } from '../terminal/printer.ts';

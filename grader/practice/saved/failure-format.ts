@@ -3,7 +3,7 @@ import path from 'node:path';
 import { readCourseVersion } from '../../course/course-release.ts';
 import { toCurrentRuleId } from './renamed-rules.ts';
 import { parseStoredJson, readStoredText, StoredFileError } from './stored-file.ts';
-import { COURSE_VERSION } from '../../engine/protocol/seeds.ts';
+import { SEED_FORMAT_VERSION } from '../../engine/protocol/seeds.ts';
 import type { Lab } from '../../kit/manifest.ts';
 import {
   SAVED_FAILURE_VERSION,
@@ -29,10 +29,10 @@ export function parseStoredFailure(text: string, labs: readonly Lab[]): SavedFai
     matches: ({ format }) => format === 'partial-failure/capsule',
   });
   const { course, lab, rule, rules } = savedFailure;
-  if (course !== COURSE_VERSION)
+  if (course !== SEED_FORMAT_VERSION)
     throw new StoredFileError(
-      `is from version ${course} of the course, but this is version ${COURSE_VERSION}.`,
-      Number(course) > Number(COURSE_VERSION),
+      `is from version ${course} of the course, but this is version ${SEED_FORMAT_VERSION}.`,
+      Number(course) > Number(SEED_FORMAT_VERSION),
     );
   const toCurrentId = (id: string): string => toCurrentRuleId(labs, lab, id);
   return { ...savedFailure, rule: toCurrentId(rule), rules: rules.map(toCurrentId) };
@@ -60,7 +60,7 @@ export const readSavedFailure = (file: string, labs: readonly Lab[]): SavedFailu
 export const serializeSavedFailure = (savedFailure: SavedFailure): unknown => ({
   format: 'partial-failure/capsule',
   version: SAVED_FAILURE_VERSION,
-  course: COURSE_VERSION,
+  course: SEED_FORMAT_VERSION,
   ...savedFailure,
   release: readCourseVersion(),
 });

@@ -42,7 +42,7 @@ export const exportsName = (text: string, name: string): boolean =>
   );
 
 /** Returns the roots that exist, and every file that they import, directly or indirectly. */
-export function findUsedFiles(files: ProgramFiles, roots: Iterable<string>): Set<string> {
+export function findImportedFiles(files: ProgramFiles, roots: Iterable<string>): Set<string> {
   const used = new Set([...roots].filter((root) => files.has(root)));
   for (const importer of used) for (const { file } of listImports(files, importer)) used.add(file);
   return used;

@@ -4,7 +4,7 @@ import type { ProgramFiles } from './answers.ts';
 import {
   addNumber,
   exportsName,
-  findUsedFiles,
+  findImportedFiles,
   listImports,
   redirectImports,
   removeImportNumbers,
@@ -40,8 +40,8 @@ function renameHelpers(
   answer: ProgramFiles,
 ): ProgramFiles {
   const written = listWrittenFiles(course);
-  const ofOthers = findUsedFiles(current, listOtherPartFiles(course, answer));
-  const ofPart = findUsedFiles(
+  const ofOthers = findImportedFiles(current, listOtherPartFiles(course, answer));
+  const ofPart = findImportedFiles(
     current,
     written.filter((file) => answer.has(file)),
   );
@@ -82,7 +82,7 @@ function listBrokenImports(
     if (text === undefined) return [];
     // Parts that build on each other are meant to use each other's new code.
     const isBroken = hasIndependentParts(course.lab)
-      ? [...findUsedFiles(current, [file])].some(isChanged)
+      ? [...findImportedFiles(current, [file])].some(isChanged)
       : text !== current.get(file) && names.some((name) => !exportsName(text, name));
     return isBroken ? [file] : [];
   });
@@ -97,13 +97,13 @@ function completeIncoming(
   const [skeletons = new Map<string, string>()] = course.programs;
   const incoming = new Map(wanted);
   const others = listOtherPartFiles(course, wanted);
-  for (const file of findUsedFiles(current, others)) {
+  for (const file of findImportedFiles(current, others)) {
     const version = course.findVersion(file, current.get(file) ?? '') ?? 0;
     const wantedVersion = course.findVersion(file, wanted.get(file) ?? '') ?? Infinity;
     if (!skeletons.has(file) && version > wantedVersion)
       incoming.set(file, current.get(file) ?? '');
   }
-  const needed = findUsedFiles(new Map([...skeletons, ...current, ...wanted]), wanted.keys());
+  const needed = findImportedFiles(new Map([...skeletons, ...current, ...wanted]), wanted.keys());
   for (const file of others) {
     const isDeleted = !current.has(file) && needed.has(file);
     const isLaterAnswer =
@@ -119,7 +119,7 @@ function completeIncoming(
 function listStrays(course: KnownTexts, current: ProgramFiles, plan: FilePlan): string[] {
   const { next, incoming } = plan;
   const written = listWrittenFiles(course);
-  const usedBefore = findUsedFiles(current, written);
+  const usedBefore = findImportedFiles(current, written);
   const isOurs = ([file, text]: readonly [string, string]): boolean => {
     if (written.includes(file) || incoming.has(file) || !course.hasName(file)) return false;
     const isDuplicate = removeNumber(file) !== file && next.get(removeNumber(file)) === text;
@@ -127,7 +127,7 @@ function listStrays(course: KnownTexts, current: ProgramFiles, plan: FilePlan): 
     return usedBefore.has(file) && course.isBasedOnAnswer(file, text);
   };
   const roots = [...next].flatMap((entry) => (isOurs(entry) ? [] : [entry[0]]));
-  const used = findUsedFiles(next, roots);
+  const used = findImportedFiles(next, roots);
   return [...next.keys()].filter((file) => !used.has(file));
 }
 

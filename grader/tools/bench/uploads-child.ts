@@ -1,5 +1,5 @@
 /** Reads a download that contains one submission, and prints the CPU time and memory used. */
-import { readDownload } from '../../class/download/read-download.ts';
+import { readDownload } from '../../uploads/download/read-download.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 
 /** The cost of reading an upload, excluding the cost of starting Node and loading the course. */

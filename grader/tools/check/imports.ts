@@ -1,3 +1,4 @@
+import { checkCore } from './core.ts';
 import { ALIAS_TARGETS, IMPORT_RULES, type ImportRule } from './import-rules.ts';
 import { PROVIDED_FILES } from './provided-files.ts';
 import { formatProblem, type Problem } from '../problem.ts';
@@ -12,11 +13,13 @@ export async function checkImports(tree: FileTree): Promise<Problem[]> {
   const sources = tree.files.filter((file) => /\.[cm]?ts$/.test(file) && !file.endsWith('.d.ts'));
   const { found, problems } = await scanImports(sources, tree);
   const names = readImportAliases(tree);
+  const resolved = found.map((one) => ({ ...one, target: resolveAlias(one.target, names) }));
   const all = [
     ...problems,
     ...checkAliasTargets(names),
     ...found.flatMap((one) => checkImport(one, resolveAlias(one.target, names)) ?? []),
-    ...checkSiblings(found.map((one) => ({ ...one, target: resolveAlias(one.target, names) }))),
+    ...checkSiblings(resolved),
+    ...checkCore(resolved),
   ];
   return all.toSorted((a, b) => (formatProblem(a) < formatProblem(b) ? -1 : 1));
 }

@@ -12,6 +12,8 @@ export type Import = {
   readonly target: string;
   /** Whether this is an `import type`, which is erased at compile time. */
   readonly typeOnly: boolean;
+  /** Whether this is a call of `import()`. */
+  readonly isDynamic: boolean;
 };
 
 /**
@@ -61,7 +63,9 @@ function collectImports(tree: FileTree, found: Import[]): Plugin {
         const specifier = written.replace(/^type:/, '');
         const line = findLine(tree.read(importer), specifier);
         const target = resolveTarget(importer, specifier);
-        found.push({ file: importer, line, specifier, target, typeOnly: specifier !== written });
+        const typeOnly = specifier !== written;
+        const isDynamic = kind === 'dynamic-import';
+        found.push({ file: importer, line, specifier, target, typeOnly, isDynamic });
         return { path: written, external: true };
       });
       onLoad({ filter: /.*/, namespace: 'tree' }, ({ path: file }) => ({

@@ -1,6 +1,6 @@
 /** Stops a run whose scores would be out of a different total than their gradebook column. */
 import { listCountedParts } from '../../../class/job/grade-job.ts';
-import { quote } from '../../../class/submission/items.ts';
+import { quote } from '../../../uploads/submission/items.ts';
 import { findColumnMaximum } from '../../../class/tables/gradebook-column.ts';
 import type { GradingSession } from '../../../class/term/grading-session.ts';
 import { chooseScenarios } from '../../../engine/parent/scenarios/choose-scenarios.ts';

@@ -1,7 +1,7 @@
 /** Chooses the gradebook column that a run fills, without ever guessing a remembered one. */
 import { describeLostColumn } from '../../../class/audit/audit-columns.ts';
 import type { Roster } from '../../../class/tables/roster.ts';
-import { quote } from '../../../class/submission/items.ts';
+import { quote } from '../../../uploads/submission/items.ts';
 import { listKeys, showKey } from '../../../class/tables/cells.ts';
 import {
   findGradebookColumn,

@@ -1,8 +1,8 @@
 /** A grade keeps the deadline that it was graded with, so a new one doesn't reach every student. */
 import type { Student } from '../../../class/people/class-list.ts';
-import { quote } from '../../../class/submission/items.ts';
+import { quote } from '../../../uploads/submission/items.ts';
 import { showKey } from '../../../class/tables/cells.ts';
-import { parseMoment } from '../../../class/download/parse-time.ts';
+import { parseMoment } from '../../../uploads/download/parse-time.ts';
 import type { ClassGrades, StudentGrade } from '../../../class/term/compute-grades.ts';
 import type { LatePolicy } from '../../../class/ledger/ledger.ts';
 import type { GradingSession } from '../../../class/term/grading-session.ts';

@@ -1,6 +1,6 @@
 /** Tells the instructor which flags a run reuses, and which differ from the previous run. */
 import path from 'node:path';
-import { quote } from '../../../class/submission/items.ts';
+import { quote } from '../../../uploads/submission/items.ts';
 import type { Cells } from '../../../class/tables/cells.ts';
 import type { GradeItem } from '../../../class/term/grade-items.ts';
 import { formatPolicy } from '../../../class/term/late-policies.ts';

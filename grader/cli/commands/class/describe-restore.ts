@@ -6,7 +6,7 @@ import { listBackups, nameUndone } from '../../../class/term/backups.ts';
 import { parseLedger } from '../../../class/ledger/ledger-file.ts';
 import type { RemovedGrade } from '../../../class/ledger/ledger.ts';
 import type { MissingGrades } from '../../../class/term/removed-grades.ts';
-import { quote } from '../../../class/submission/items.ts';
+import { quote } from '../../../uploads/submission/items.ts';
 import { showKey } from '../../../class/tables/cells.ts';
 import { groupBy } from '../../../util/group-by.ts';
 import { listLabels, showDownload } from './summary.ts';

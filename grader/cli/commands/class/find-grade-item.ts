@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Roster } from '../../../class/tables/roster.ts';
-import { quote } from '../../../class/submission/items.ts';
+import { quote } from '../../../uploads/submission/items.ts';
 import { listKeys } from '../../../class/tables/cells.ts';
 import { findNamedColumns } from '../../../class/tables/gradebook-column.ts';
 import type { ColumnPairs } from '../../../class/tables/pair-columns.ts';

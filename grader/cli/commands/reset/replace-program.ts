@@ -11,7 +11,7 @@ import { joinNames } from '../../../kit/values.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import { describeWayBack, formatRestoreArgs, type Backup } from './backups.ts';
 import type { CourseTexts } from './course-texts.ts';
-import { findUsedFiles } from '../../../programs/answers/imports.ts';
+import { findImportedFiles } from '../../../programs/answers/imports.ts';
 import { readProgramBytes, savePassingVersion } from './passing-versions.ts';
 import type { FilePlan } from '../../../programs/answers/plan-files.ts';
 import { BACKUPS_FOLDER, backUpFiles, replaceFiles } from './replace-files.ts';
@@ -137,7 +137,7 @@ function writeChanges(replacement: Replacement, changed: string[], saved?: strin
 /** Saves the replaced files with all that they import, so that the backup builds when restored. */
 function backUp(replacement: Replacement, changed: string[]): string | undefined {
   const { current, plan } = replacement;
-  const files = findUsedFiles(current, [...plan.incoming.keys(), ...changed]);
+  const files = findImportedFiles(current, [...plan.incoming.keys(), ...changed]);
   return backUpFiles([...files].map((file) => toWorkspacePath(replacement, file)));
 }
 

@@ -10,7 +10,7 @@ export const SAVED_FAILURE_VERSION = 1;
 export const FileSchema = z.object({
   format: z.literal('partial-failure/capsule'),
   version: z.literal(SAVED_FAILURE_VERSION),
-  /** The `COURSE_VERSION` that is part of every seed, as opposed to the package version. */
+  /** The `SEED_FORMAT_VERSION` that is part of every seed, as opposed to the package version. */
   course: z.string(),
   /** The package version that saved the file. Absent in files from 1.0.0. */
   release: z.string().optional(),

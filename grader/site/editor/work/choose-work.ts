@@ -2,8 +2,8 @@
  * Finds the student's code in an upload, which may be an editor export, a folder or a whole clone.
  */
 import { hashText } from '../../../../labs/harness/data/random.ts';
-import { findOriginalName } from '../../../class/submission/copy-names.ts';
-import { MAX_FILE_BYTES, MAX_FILES, MAX_LAB_BYTES } from '../../../class/submission/limits.ts';
+import { findOriginalName } from '../../../uploads/submission/copy-names.ts';
+import { MAX_FILE_BYTES, MAX_FILES, MAX_LAB_BYTES } from '../../../uploads/submission/limits.ts';
 import type { EditorLab, Files } from '../editor-data.ts';
 import { isTestOrPlay, isSource } from './file-names.ts';
 

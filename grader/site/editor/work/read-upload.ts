@@ -6,7 +6,11 @@ import {
   ZipReader,
   type FileEntry,
 } from '@zip.js/zip.js/lib/zip-core-native.js';
-import { MAX_ARCHIVE_BYTES, MAX_ARCHIVES, MAX_ENTRIES } from '../../../class/submission/limits.ts';
+import {
+  MAX_ARCHIVE_BYTES,
+  MAX_ARCHIVES,
+  MAX_ENTRIES,
+} from '../../../uploads/submission/limits.ts';
 import type { EditorLab } from '../editor-data.ts';
 import {
   chooseWork,

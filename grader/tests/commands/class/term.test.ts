@@ -1,7 +1,7 @@
 /** Updating a grade table: late work, manual grades, roster changes and decisions. */
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
-import { readOneSubmission } from '../../../class/download/read-one-submission.ts';
+import { readOneSubmission } from '../../../uploads/download/read-one-submission.ts';
 import { formatCsv } from '../../../class/tables/csv.ts';
 import { classCommand } from '../../../cli/commands/class/class.ts';
 import { readTargets } from '../../../cli/commands/class/read-class-args.ts';

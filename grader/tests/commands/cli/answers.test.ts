@@ -5,7 +5,7 @@ import { zipSync } from 'fflate';
 import { beforeAll, expect, test } from 'vitest';
 import { affectsScores, listCourseFiles } from '../../../class/grading/course-version.ts';
 import { listAnswerPrograms } from '../../../class/similar/list-answer-programs.ts';
-import { unpackEntry } from '../../../class/download/unpack-entry.ts';
+import { unpackEntry } from '../../../uploads/download/unpack-entry.ts';
 import { parseTarget } from '../../../cli/args/targets.ts';
 import { buildProgramAfter } from '../../../programs/answers/answers.ts';
 import { findSkeleton } from '../../../course/skeletons.ts';

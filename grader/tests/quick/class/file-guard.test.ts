@@ -3,7 +3,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeEach, expect, test } from 'vitest';
 import { FileGuard } from '../../../class/job/file-guard.ts';
-import { writeLabs } from '../../../class/submission/unpack-labs.ts';
+import { writeLabs } from '../../../uploads/submission/unpack-labs.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
 
 let [folder, file] = ['', ''];

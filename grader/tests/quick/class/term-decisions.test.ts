@@ -1,6 +1,6 @@
 /** Edge cases for late penalties and manual grades in `class/term`. */
 import { expect, test } from 'vitest';
-import { parseMoment } from '../../../class/download/parse-time.ts';
+import { parseMoment } from '../../../uploads/download/parse-time.ts';
 import {
   applyPenalty,
   explainUnknownPenalty,

@@ -1,9 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  hoursLeft,
-  progressLines,
-  type CourseState,
-} from '../../../formats/text/progress-lines.ts';
+import { hoursLeft, progressLines } from '../../../formats/text/progress-lines.ts';
+import type { CourseState } from '../../../practice/read-progress.ts';
 import { findUnfinishedLab, computeLabStatus } from '../../../engine/parent/score/lab-status.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 import { LABS, type Lab } from '../../../labs/index.ts';

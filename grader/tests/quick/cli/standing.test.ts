@@ -29,7 +29,7 @@ import { toFaultKey } from '../../../site/editor/grading/worker/counting-runner.
 import { createPageResult } from '../../../site/editor/grading/worker/page-result.ts';
 import { readHistory, toLabHistory } from '../../../site/storage/history.ts';
 import { renderFrontPage } from '../../../site/front-page.ts';
-import { readProgress } from '../../../site/progress.ts';
+import { readProgress } from '../../../practice/read-progress.ts';
 import { computeHistoryStatus } from '../../../practice/progress/lab-history.ts';
 import * as versions from '../../../cli/commands/grade/save-version.ts';
 import { listFailures } from '../../../engine/parent/explain/order-failures.ts';

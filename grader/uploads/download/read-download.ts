@@ -35,7 +35,6 @@ import {
 } from '../submission/limits.ts';
 import { asSubmission, readLabs, type SubmittedLabs } from '../submission/read-labs.ts';
 import { UploadBudget } from '../submission/upload-budget.ts';
-import type { AttemptHistory } from '../ledger/ledger.ts';
 
 /** A submission that has been selected for grading. */
 export type ClassSubmission = {
@@ -48,8 +47,8 @@ export type ClassSubmission = {
   readonly counts?: readonly string[];
 };
 
-/** One upload: the files that a student submitted together. */
-export type Attempt = Pick<ParsedName, 'sender' | 'moment' | 'order' | 'isLate'> & {
+/** One attempt: the files that a student submitted together. */
+export type Upload = Pick<ParsedName, 'sender' | 'moment' | 'order' | 'isLate'> & {
   readonly name: string;
   /** The name of the parent folder. */
   readonly folder: string;
@@ -59,13 +58,12 @@ export type Attempt = Pick<ParsedName, 'sender' | 'moment' | 'order' | 'isLate'>
   readonly uploads: readonly string[];
   readonly modified: number;
   readonly parsed: SubmittedLabs;
-  readonly history?: AttemptHistory;
 };
 
 /** Something in the download that is not a submission. */
 export type OtherFile = { readonly path: string; readonly why: string; readonly isOdd?: true };
 
-export type Download = { readonly attempts: Attempt[]; readonly others: OtherFile[] };
+export type Download = { readonly attempts: Upload[]; readonly others: OtherFile[] };
 
 export type DownloadOptions = {
   readonly labsToGrade: readonly Lab[];
@@ -153,7 +151,7 @@ async function readAttempt(
   [first, ...more]: readonly [NamedItem, ...NamedItem[]],
   folder: SubmissionFolder,
   options: DownloadOptions,
-): Promise<Attempt> {
+): Promise<Upload> {
   const parts = [first, ...more];
   const whole = parts.find(({ item }) => item.kind !== 'file' || isArchive(item))?.item;
   const receipt = parts.find(({ isReceipt }) => isReceipt);
@@ -234,8 +232,8 @@ async function readFolder(folder: SubmissionFolder, download: Download, options:
  * If the same submission name appears in several folders, prefixes each one with its folder,
  * because the submissions may be from different students.
  */
-function makeNamesDistinct(attempts: readonly Attempt[]): Attempt[] {
-  const findFolder = ({ paths }: Attempt): string => path.posix.dirname(paths[0] ?? '');
+function makeNamesDistinct(attempts: readonly Upload[]): Upload[] {
+  const findFolder = ({ paths }: Upload): string => path.posix.dirname(paths[0] ?? '');
   const folders = new Map<string, Set<string>>();
   for (const one of attempts)
     folders.set(one.name, (folders.get(one.name) ?? new Set<string>()).add(findFolder(one)));
@@ -254,7 +252,7 @@ function makeNamesDistinct(attempts: readonly Attempt[]): Attempt[] {
  * Appends a number to duplicate names, because grades are saved by name. The newest attempt keeps
  * the original name.
  */
-function numberDuplicates(attempts: readonly Attempt[]): Attempt[] {
+function numberDuplicates(attempts: readonly Upload[]): Upload[] {
   const counts = new Map<string, number>();
   return attempts
     .toSorted((a, b) => b.modified - a.modified)

@@ -1,18 +1,34 @@
 /** Reads the student's progress from `.grades/`. */
-import { computeLabStatus, findUnfinishedLab } from '../engine/parent/score/lab-status.ts';
+import {
+  computeLabStatus,
+  findUnfinishedLab,
+  type LabStatus,
+} from '../engine/parent/score/lab-status.ts';
 import { isInStudentCopy } from '../course/install/handout.ts';
-import { computeHistoryStatus, countLatestPoints } from '../practice/progress/lab-history.ts';
+import { computeHistoryStatus, countLatestPoints } from './progress/lab-history.ts';
 import {
   findActiveTime,
   findCurrentLab,
   readBestScore,
   readLastReport,
-} from '../practice/saved/grade-reports.ts';
-import { readLabHistory } from '../practice/saved/history-files.ts';
-import { hashLabCode } from '../practice/saved/program-files.ts';
-import type { CourseState } from '../formats/text/progress-lines.ts';
+} from './saved/grade-reports.ts';
+import { readLabHistory } from './saved/history-files.ts';
+import { hashLabCode } from './saved/program-files.ts';
 import { ASSIGNED_LABS, type Lab, type Part } from '../labs/index.ts';
-import type { SitePage } from './course.ts';
+
+/** A student's progress in one lab. */
+export type CourseState = {
+  readonly lab: Lab;
+  /** The score, based on the latest result of each scenario. */
+  readonly points: number;
+  /** The best score so far, if it's higher than `points`. */
+  readonly best?: number;
+  readonly status: LabStatus;
+  /** Whether the lab has the student's code but no results, as in a new clone. */
+  readonly lacksResults?: boolean;
+  /** The parts that were last graded before the lab's tests or points changed. */
+  readonly partsWithOldTests?: readonly Part[];
+};
 
 export type LabProgress = CourseState & {
   /** False for an elective that the student hasn't started or chosen to begin with. */
@@ -31,14 +47,6 @@ export type Progress = {
 
 export const pointsOf = (lab: Lab): number =>
   lab.parts.reduce((sum, { points, challenge }) => sum + (challenge ? 0 : points), 0);
-
-/**
- * Whether a page can be shown without a spoiler warning. A debrief is unlocked once the student has
- * full points on its lab.
- */
-export const isUnlocked = ({ labs }: Progress, { kind, lab }: SitePage): boolean =>
-  kind !== 'debrief' ||
-  labs.some((one) => one.lab.id === lab?.id && (one.best ?? one.points) >= pointsOf(one.lab));
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
