@@ -261,6 +261,21 @@ describe('parallel-speed and backs-up-stragglers', () => {
     expect(run.brokenRequestedRules).toEqual(['parallel-speed', 'backs-up-stragglers']);
   });
 
+  const slow = (run, node) => run.begin({ kind: 'slow-node', node, factor: 50 });
+
+  test.each([
+    ['a worker is slow', (run) => slow(run, 'w1'), ['backs-up-stragglers']],
+    ['it is slow again', (run) => slow(slow(run, 'w1'), 'w1'), ['backs-up-stragglers']],
+    ['two workers are slow', (run) => slow(slow(run, 'w1'), 'w2'), []],
+    ['the coordinator is slow', (run) => slow(run, 'coordinator'), []],
+    ['another worker crashes', (run) => slow(run, 'w1').crash('w2'), []],
+    ['a message is lost', (run) => slow(run, 'w1').lose('w2', 'w1'), []],
+  ])('a limit applies only under its own conditions: %s', (_name, disturb, rules) => {
+    const run = disturb(reduced().commit('w1', 'out-0', 'the 3\n'));
+    run.waitUntil(10_000);
+    expect(run.brokenRequestedRules).toEqual(rules);
+  });
+
   test('the report says so if all output existed before the deadline', () => {
     const run = reduced().commit('w1', 'out-0', 'the 3\n').at(20).commit('w2', 'out-1', 'cat 1\n');
     run.at(40).commit('w2', 'out-0', 'the 3\n').waitUntil(10_000);

@@ -118,6 +118,9 @@ export class RunFacts {
   readonly firstHalves = new Map<FileName, string[]>();
   /** When the first fault began, or the first message was lost. */
   firstFaultAt: Millis | undefined;
+  /** Whether anything has failed, other than one worker that is slow. */
+  hasOtherFault = false;
+  #straggler: NodeId | undefined;
   /** Whether a fault other than a crash has occurred, so messages may be lost or late. */
   isDisturbed = false;
   coordinator: NodeId | undefined;
@@ -167,7 +170,7 @@ export class RunFacts {
       case 'pause':
         return this.#recordFault(event.at);
       case 'fault':
-        return event.phase === 'begin' ? this.#recordFault(event.at) : undefined;
+        return event.phase === 'begin' ? this.#beginFault(event) : undefined;
       case 'calm':
         return this.#watchers.notify('onCalm');
       case 'invoke':
@@ -204,8 +207,15 @@ export class RunFacts {
     }
   }
 
+  #beginFault({ kind, nodes: [node = ''], at }: EventOf<'fault'>): void {
+    if (kind === 'slow-node' && this.workers.includes(node)) this.#straggler ??= node;
+    if (kind === 'slow-node' && node === this.#straggler) this.firstFaultAt ??= at;
+    else this.#recordFault(at);
+  }
+
   #recordFault(at: Millis): void {
     this.firstFaultAt ??= at;
+    this.hasOtherFault = true;
   }
 
   #endCoordinatorLife(at: Millis): void {

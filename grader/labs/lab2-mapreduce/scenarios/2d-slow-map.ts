@@ -7,7 +7,7 @@ const CASES = {
 
 export default defineScenario({
   steps: ['D1'],
-  points: 4,
+  points: 3,
   title: 'map tasks are rerun sparingly, yet a slow worker does not delay them.',
   note: '09-mapreduce#stragglers',
   cites: 'Dean & Ghemawat, MapReduce (2004), §3.6',

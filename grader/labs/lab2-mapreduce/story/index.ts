@@ -14,6 +14,7 @@ export { drawBadNetwork } from '../../../kit/bad-network.ts';
 export { FILE_STORE, parseWrite, type OutputChange } from './file-store.ts';
 export { COORDINATOR, MapReduceStory, type JobSetup } from './map-reduce-story.ts';
 export { finishWithoutRescue } from './final-check.ts';
+export { loseBackups } from './lose-backups.ts';
 export { beginSteadyCalm, loseWorker } from './setup.ts';
 export { runSequentially } from './sequential.ts';
 export {

@@ -3,6 +3,7 @@ import {
   healAndConverge,
   setUpReplicas,
   untilConverged,
+  endBothTwins,
   endOneOfTwins,
 } from '#kit/lab6';
 import { splitTexts } from '#kit/wide';
@@ -10,6 +11,7 @@ import { splitTexts } from '#kit/wide';
 const CASES = {
   similarPuts: { seeds: [2], every: 10, name: 'different puts look equal when joined' },
   unusualKeys: { seeds: [3], every: 10, name: 'registers have keys such as __proto__' },
+  bothTwins: { seeds: [4], every: 10, name: 'two equal puts are replaced separately' },
 };
 
 export default defineScenario({
@@ -21,6 +23,7 @@ export default defineScenario({
   cases: CASES,
   witnesses: { siblings: 'a register showed two values' },
   async run(story) {
+    if (story.isCase(CASES.bothTwins)) return endBothTwins(story, 'put');
     const { nemesis } = story;
     const [a, b, c] = await setUpReplicas(story);
     const isolation = nemesis.isolate(a);

@@ -29,8 +29,8 @@ export async function compareReplicas(
 }
 
 /**
- * Like `story.waitAndRead`, but returns after the first round of reads in which the replicas agree.
- * If they never do, the last reads come late enough to violate `spreads`.
+ * Like `story.waitAndRead`, but returns as soon as the replicas agree, unless they may agree on a
+ * wrong result. Otherwise the last reads come late enough for the rules to require every write.
  * @param nodes connected replicas; by default, all that are running
  */
 export async function untilConverged(
@@ -39,16 +39,17 @@ export async function untilConverged(
 ): Promise<void> {
   for (const ms of [0, 300, 1500, 3000, PATIENCE - 3000]) {
     await story.sleep(ms);
-    if (await compareReplicas(story, nodes)) return;
+    if ((await compareReplicas(story, nodes)) && !story.mayAgreeWrongly) return;
   }
 }
 
 /**
  * Ends all faults and waits for writes to spread. If the scenario has a final check, this returns
- * early once reads show that the replicas agree. Otherwise, it waits the full 30 s.
+ * early once reads show that the replicas agree on the right result. Otherwise, it waits the
+ * full 30 s.
  */
 export async function healAndConverge(story: GossipStory): Promise<void> {
-  if (!story.hasFinalCheck) return story.healAndRead();
+  if (!story.hasFinalCheck || story.mayAgreeWrongly) return story.healAndRead();
   story.nemesis.endAllFaults();
   await untilConverged(story);
 }

@@ -40,6 +40,12 @@ export class GossipStory extends Story {
   writeCount = 0;
   /** @internal Whether any replica has crashed, other than one that was down from the start. */
   hasCrashed = false;
+  /**
+   * @internal Whether the replicas could agree on a wrong result that the rules don't reject yet.
+   * That can't happen with adds alone, since a replica must show its own adds at once. But the
+   * rules may need the full 30 s to tell which of two equal writes a result stands for.
+   */
+  mayAgreeWrongly = false;
   /** @internal Every session that has made a call. */
   readonly sessions = new Set<string>();
   /** @internal Delivers delayed duplicates of earlier messages. Set only on some seeds. */
@@ -133,6 +139,7 @@ export class GossipStory extends Story {
       throw new TypeError(
         `a value must be a string of up to ${MAX_TEXT} characters, and an amount an integer`,
       );
+    this.mayAgreeWrongly ||= change.kind !== 'add';
     const answer = await this.#call(node, 'write', [change, session ?? null, isTimed]);
     if (answer === undefined) return 'cut-off';
     return answer === 'not-yet' ? answer : 'done';
@@ -247,6 +254,7 @@ export class GossipStory extends Story {
   /** Ends all faults, then calls `waitAndRead`. */
   async healAndRead(): Promise<void> {
     this.nemesis.endAllFaults();
+    this.mayAgreeWrongly = false;
     await this.waitAndRead();
   }
 

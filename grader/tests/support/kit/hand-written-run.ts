@@ -102,7 +102,14 @@ export class HandWrittenRun {
   begin(fault: FaultKind): this {
     this.#faultsInForce.push(fault);
     const nodes = affectedNodes(fault);
-    return this.emit({ type: 'fault', id: `f${this.next()}`, text: '', phase: 'begin', nodes });
+    return this.emit({
+      type: 'fault',
+      id: `f${this.next()}`,
+      kind: fault.kind,
+      text: '',
+      phase: 'begin',
+      nodes,
+    });
   }
 
   calm(): this {

@@ -1,5 +1,5 @@
 /** Liveness rules. Without them, a store that does nothing would pass. */
-import type { EventOf, Millis } from '#harness';
+import type { EventOf, Millis, NodeId } from '#harness';
 import { formatOperation, parseClientRequest } from '#kit/lab4';
 import type { Operation, Outcome } from '#lab4';
 import {
@@ -64,10 +64,16 @@ const MAX_TIME: Millis = 6000;
  * out at an isolated server first.
  */
 const MAX_MAJORITY_TIME: Millis = 30_000;
+/** The time limit for a call whose clerk has a stale map, if the old owner doesn't reply. */
+const MAX_SILENT_OWNER_TIME: Millis = 30_000;
 /** Allows a clerk to poll the directory every 50 ms, plus retries of lost requests. */
 const MAX_READS_PER_SECOND = 30;
 
 type Invocation = EventOf<'invoke'>;
+
+/** Identifies the clerk or controller that a scenario calls. */
+const nameCallee = ({ node, life, method, args }: Invocation): string =>
+  `${node} ${life} ${method === 'change' ? 0 : Number(args[0])}`;
 
 class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly quiet: ShardQuiet;
@@ -82,6 +88,8 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly #limited = new Set<number>();
   /** The call numbers of everything that is pending on each clerk or controller. */
   readonly #busy = new Map<string, Set<number>>();
+  /** When each clerk finished its latest successful call for each shard. */
+  readonly #reached = new Map<string, Millis>();
   /** The directory requests of the last second, grouped by clerk and key. */
   readonly #reads = new Map<string, readonly EventOf<'send'>[]>();
 
@@ -154,9 +162,9 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
    * Shrinking can produce a run that calls a clerk or controller while it is still busy. The
    * contract rules that out, so none of the overlapping calls has to finish.
    */
-  #recordCall({ node, call, method, args }: Invocation): void {
-    const clerk = method === 'change' ? 0 : Number(args[0]);
-    const callee = `${node} ${this.facts.world.node(node).life} ${clerk}`;
+  #recordCall(event: Invocation): void {
+    const { call } = event;
+    const callee = nameCallee(event);
     const calls = this.#busy.get(callee) ?? new Set();
     if (calls.size === 0) this.#limited.add(call);
     for (const other of calls) this.#limited.delete(other);
@@ -208,14 +216,18 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     for (const calls of this.#busy.values()) calls.delete(call);
     const asked = this.#open.get(call);
     this.#open.delete(call);
-    if (!asked || (value as Outcome).status === 'ok') return;
+    if (!asked) return;
     const { node: client, at: since } = asked;
     const operation = asked.args[1] as Operation;
-    const owner = this.#findReadyOwner(operation, since);
-    if (owner === undefined) return;
+    const route = `${nameCallee(asked)} ${shardOf(operation.key)}`;
+    if ((value as Outcome).status === 'ok') return void this.#reached.set(route, at);
+    const move = this.#findReadyMove(operation, since);
+    if (!move) return;
+    const knowsOwner = (this.#reached.get(route) ?? -Infinity) > this.#installedAt(move);
+    if (!knowsOwner && !this.#couldFindOwner(move, since, at)) return;
     const text =
       `${client} got no result for ${formatOperation(operation)} within ${formatMs(at - since)}, ` +
-      `although ${owner} was up and had the key's shard all that time.`;
+      `although ${move.to} was up and had the key's shard all that time.`;
     const cause = this.#explainExpiry(event, shardOf(operation.key));
     this.#reportStall('serves-meanwhile', {
       node: cause?.node ?? client,
@@ -248,16 +260,34 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     return { node: sent.node, text, events: [expired] };
   }
 
-  /** Returns the key's owner, if it has held the shard and been up the whole time since `since`. */
-  #findReadyOwner({ key }: Operation, since: Millis): string | undefined {
-    const { map, world } = this.facts;
-    const move = map.lastMoveOf(shardOf(key));
-    if (!move || (map.doneAt('InstallShard', move) ?? Infinity) >= since) return undefined;
-    const isUp = (map.newest.groups[move.to] ?? []).every((id) => {
-      const { isAwake, awakeSince } = world.node(id);
+  #installedAt(move: ShardMove): Millis {
+    return this.facts.map.doneAt('InstallShard', move) ?? Infinity;
+  }
+
+  #areUpSince(servers: readonly NodeId[], since: Millis): boolean {
+    return servers.every((id) => {
+      const { isAwake, awakeSince } = this.facts.world.node(id);
       return isAwake && awakeSince < since;
     });
-    return isUp ? move.to : undefined;
+  }
+
+  /** Returns the key's last move, if its new owner has held the shard and been up since `since`. */
+  #findReadyMove({ key }: Operation, since: Millis): ShardMove | undefined {
+    const { map } = this.facts;
+    const move = map.lastMoveOf(shardOf(key));
+    if (!move || this.#installedAt(move) >= since) return undefined;
+    return this.#areUpSince(map.newest.groups[move.to] ?? [], since) ? move : undefined;
+  }
+
+  /** A clerk with a stale map needs the directory, and more time if an old owner is silent. */
+  #couldFindOwner({ shard }: ShardMove, since: Millis, until: Millis): boolean {
+    const { map, roles } = this.facts;
+    const directory = [...roles].flatMap(([id, { role }]) => (role === 'directory' ? [id] : []));
+    if (!this.#areUpSince(directory, since)) return false;
+    if (Math.round(until - since) >= MAX_SILENT_OWNER_TIME) return true;
+    return map.configs.every(({ shards, groups }) =>
+      this.#areUpSince(groups[shards[shard] ?? ''] ?? [], since),
+    );
   }
 
   // ---- shards-arrive ----

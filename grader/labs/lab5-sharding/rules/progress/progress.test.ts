@@ -103,10 +103,34 @@ describe('changes-succeed, shards-arrive', () => {
 });
 
 describe('serves-meanwhile', () => {
-  const fail = (run: HandWrittenShardRun, key: string): readonly string[] => {
-    const call = run.wait(10).call('c1', put('v1.', key), { within: 1000 });
-    return run.wait(1000).end(call, UNKNOWN).brokenRules;
+  const fail = (run: HandWrittenShardRun, key: string, within = 1000): readonly string[] => {
+    const call = run.wait(10).call('c1', put('v1.', key), { within });
+    return run.wait(within).end(call, UNKNOWN).brokenRules;
   };
+  const reach = (run: HandWrittenShardRun, key: string, owner = 'g1'): HandWrittenShardRun => {
+    const call = run.wait(10).call('c1', get(key));
+    return run.exchange(run.request('c1', owner, get(key), 'x 1'), ok(null)).end(call, ok(null));
+  };
+  /** Moves shard 0 from g1 to g2. */
+  const move = (run: HandWrittenShardRun): HandWrittenShardRun => {
+    run.wait(10).write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);
+    run.answerStep(run.sendInstall('g2', 0, 2, {}));
+    return run;
+  };
+
+  test('a call may need the directory only until its clerk has reached the owner', () => {
+    expect(fail(startAll().crash('s1'), 'a')).toEqual([]);
+    expect(fail(reach(startAll(), 'b').crash('s1'), 'a')).toEqual([]);
+    expect(fail(move(reach(startAll(), 'a')).crash('s1'), 'a')).toEqual([]);
+    expect(fail(reach(startAll(), 'a').crash('s1'), 'a')).toEqual(['serves-meanwhile']);
+  });
+
+  test('a clerk with a stale map has 30 seconds if the old owner is down', () => {
+    expect(fail(move(startAll()), 'a')).toEqual(['serves-meanwhile']);
+    expect(fail(move(startAll()).crash('g1'), 'a', 29_000)).toEqual([]);
+    expect(fail(move(startAll()).crash('g1'), 'a', 30_000)).toEqual(['serves-meanwhile']);
+    expect(fail(reach(move(startAll()), 'a', 'g2').crash('g1'), 'a')).toEqual(['serves-meanwhile']);
+  });
 
   test('other shards must stay available during a migration', () => {
     const run = startAll().write(createConfig(2, '21122233')).takeStep('g1', 'FreezeShard', 0, 2);

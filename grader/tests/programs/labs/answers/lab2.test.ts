@@ -60,6 +60,13 @@ testAnswers('lab2', [
     to: 'this.maps.find(needsBackup) ?? $&',
   },
   {
+    step: 'D1',
+    killer: '2d-lost-map-backup',
+    mistake: 'gives a task one backup ever',
+    from: /task.runners === 1([^]*)task.runners\+\+;/,
+    to: 'task.runners === 1 && !task.hasBackup $1 task.hasBackup ||= task.runners++ > 0;',
+  },
+  {
     step: 'D2',
     killer: '2d-late-loser',
     seed: 11,
