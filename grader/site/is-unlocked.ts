@@ -1,4 +1,4 @@
-import { pointsOf, type Progress } from '../practice/progress/read-progress.ts';
+import { pointsOf, type Progress } from '../practice/read-progress.ts';
 import type { SitePage } from './course.ts';
 
 /**

@@ -18,7 +18,7 @@ export function checkCore(imports: readonly Import[]): Problem[] {
   // Iteration also visits the files that are added along the way.
   for (const file of loaded)
     for (const { line, specifier, target } of byFile.get(file) ?? []) {
-      const text = `imports "${specifier}": grade loads it, and must work without class/ and site/.`;
+      const text = `imports "${specifier}": grade loads it, and needs no class/ or site/.`;
       if (EXTRAS.test(target)) problems.push({ file, line, text });
       else loaded.add(target);
     }
