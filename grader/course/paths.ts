@@ -10,6 +10,9 @@ export { packageFolder, ROOT, WORKSPACE } from './roots.ts';
 /** The local folder for reports and progress records. Nothing in it is uploaded. */
 export const GRADES_FOLDER = path.join(WORKSPACE, '.grades');
 
+/** The student's notes on their bugs. In `labs/`, so that it's submitted with the code. */
+export const JOURNAL = 'labs/journal.md';
+
 /** The student's copies of the puzzles (buggy programs to fix). */
 export const PUZZLES_FOLDER = path.join(GRADES_FOLDER, 'fix');
 

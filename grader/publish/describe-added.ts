@@ -1,6 +1,7 @@
 /** Tells an instructor which of the files that they added were published, and which weren't. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { JOURNAL } from '../course/paths.ts';
 import { escapeControlChars } from '../util/escape-control-chars.ts';
 import { findPrivatePlace } from './private-files.ts';
 
@@ -43,7 +44,10 @@ export const describeIncluded = (files: readonly string[]): string[] =>
         ...files.toSorted().map((file) => `  ${escapeControlChars(file)}`),
       ];
 
-/** Names the `added` files in `home` that aren't `included`, but that a link could bring in. */
+/**
+ * Names the `added` files in `home` that aren't `included`, but that a link could bring in. A
+ * student's journal isn't meant for others, so it's left out without a suggestion.
+ */
 export function describeUnlinked(
   home: string,
   added: readonly string[],
@@ -55,7 +59,10 @@ export function describeUnlinked(
     included.filter((file) => fs.existsSync(path.join(home, file))).map(identify),
   );
   const unlinked = added.filter(
-    (file) => !reached.has(identify(file)) && (file.includes('/') || !findPrivatePlace(home, file)),
+    (file) =>
+      file !== JOURNAL &&
+      !reached.has(identify(file)) &&
+      (file.includes('/') || !findPrivatePlace(home, file)),
   );
   if (unlinked.length === 0) return [];
   return [

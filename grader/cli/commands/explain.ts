@@ -14,18 +14,24 @@ import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/te
 import { createPrinter } from '../terminal/printer.ts';
 import type { CommandLine } from '../declarations/index.ts';
 
+const LABEL_WIDTH = 13;
+
 /** Formats a rule's description, its source, and further reading. */
 function ruleLines(rule: Rule, lab: Lab, style: TerminalStyle): string[] {
   const prose = (text: string): string[] => wrapText(text, style.width, '  ');
+  const field = (label: string, text: string): string[] =>
+    wrapText(text, style.width - LABEL_WIDTH).map(
+      (line, i) => (i === 0 ? `  ${label}:` : '').padEnd(LABEL_WIDTH) + line,
+    );
   return [
     style.bold(rule.id),
     ...prose(rule.sentence),
     '',
     ...(rule.question ? [...prose(`Ask yourself: ${rule.question}`), ''] : []),
-    ...(rule.cites ? prose(`source: ${rule.cites}`) : []),
-    ...(rule.note ? [`  read:      notes/${rule.note.replace(/(#|$)/, '.md$1')}`] : []),
-    ...(rule.lab === undefined ? [] : [`  lab:       ${rule.lab}`]),
-    `  checked:   ${describeWhereChecked(rule, lab)}`,
+    ...(rule.cites ? field('source', rule.cites) : []),
+    ...(rule.note ? field('read', `notes/${rule.note.replace(/(#|$)/, '.md$1')}`) : []),
+    ...(rule.lab === undefined ? [] : field('lab', rule.lab)),
+    ...field('checked', describeWhereChecked(rule, lab)),
   ];
 }
 

@@ -1,13 +1,11 @@
 /** Reads and writes `labs/journal.md`, the student's notes on the bugs they have fixed. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { GRADES_FOLDER, WORKSPACE } from '../../../course/paths.ts';
+import { GRADES_FOLDER, JOURNAL, WORKSPACE } from '../../../course/paths.ts';
 import { addToRecord, readRecord } from '../../../practice/saved/record-file.ts';
 import { UsageError } from '../../../util/usage-error.ts';
 import { describeWriteError } from '../../../util/write-errors.ts';
 
-/** In `labs/`, so that it's committed and submitted with the code. */
-export const JOURNAL = 'labs/journal.md';
 const FILE = path.join(WORKSPACE, JOURNAL);
 /** Where releases before 2.0.0 saved the notes. */
 const OLD_FILE = path.join(GRADES_FOLDER, 'journal.md');

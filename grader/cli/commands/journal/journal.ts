@@ -1,5 +1,6 @@
 import { formatCommand } from '../../../course/format-command.ts';
-import { JOURNAL, readJournal, writeInJournal } from './journal-file.ts';
+import { JOURNAL } from '../../../course/paths.ts';
+import { readJournal, writeInJournal } from './journal-file.ts';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import type { CommandLine } from '../../declarations/index.ts';

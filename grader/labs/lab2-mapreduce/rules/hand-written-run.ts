@@ -1,5 +1,5 @@
 /** Builds a job's trace for testing the rules: two files, two reduce tasks and two workers. */
-import type { Millis, NodeId } from '#harness';
+import type { DropReason, Millis, NodeId } from '#harness';
 import { HandWrittenRun } from '../../../tests/support/kit/hand-written-run.ts';
 import type { Rule } from '../../../kit/monitor.ts';
 import { lab2Rules } from './index.ts';
@@ -63,10 +63,10 @@ export class HandWrittenJob extends HandWrittenRun {
     return this;
   }
 
-  /** A worker's message is lost to a partition. */
-  lose(from: NodeId, to: NodeId): this {
+  /** A worker's message is lost, by default to a partition. */
+  lose(from: NodeId, to: NodeId, why: DropReason = 'cut'): this {
     const { id } = this.emitSend(from, to, 'fetch', false);
-    return this.emit({ type: 'drop', id, from, to, why: 'cut' });
+    return this.emit({ type: 'drop', id, from, to, why });
   }
 
   /** A complete file is renamed to its final name. */

@@ -261,6 +261,7 @@ describe('parallel-speed and backs-up-stragglers', () => {
     expect(run.brokenRequestedRules).toEqual(['parallel-speed', 'backs-up-stragglers']);
   });
 
+  const BOTH = ['parallel-speed', 'backs-up-stragglers'];
   const slow = (run, node) => run.begin({ kind: 'slow-node', node, factor: 50 });
 
   test.each([
@@ -270,6 +271,13 @@ describe('parallel-speed and backs-up-stragglers', () => {
     ['the coordinator is slow', (run) => slow(run, 'coordinator'), []],
     ['another worker crashes', (run) => slow(run, 'w1').crash('w2'), []],
     ['a message is lost', (run) => slow(run, 'w1').lose('w2', 'w1'), []],
+    [
+      'a duplicate is held back',
+      (run) => run.emit({ type: 'hold', id: 1, from: 'w1', to: 'w2' }),
+      BOTH,
+    ],
+    ['the program floods a node', (run) => run.lose('w2', 'w1', 'queue-full'), BOTH],
+    ['the program sends to nobody', (run) => run.lose('w2', 'w9', 'no-such-node'), BOTH],
   ])('a limit applies only under its own conditions: %s', (_name, disturb, rules) => {
     const run = disturb(reduced().commit('w1', 'out-0', 'the 3\n'));
     run.waitUntil(10_000);

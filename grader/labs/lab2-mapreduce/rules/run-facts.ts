@@ -118,9 +118,10 @@ export class RunFacts {
   readonly firstHalves = new Map<FileName, string[]>();
   /** When the first fault began, or the first message was lost. */
   firstFaultAt: Millis | undefined;
-  /** Whether anything has failed, other than one worker that is slow. */
+  /** The first worker that the scenario has slowed down. */
+  straggler: NodeId | undefined;
+  /** Whether the scenario has caused any other fault. */
   hasOtherFault = false;
-  #straggler: NodeId | undefined;
   /** Whether a fault other than a crash has occurred, so messages may be lost or late. */
   isDisturbed = false;
   coordinator: NodeId | undefined;
@@ -142,6 +143,7 @@ export class RunFacts {
   observe(event: TraceEvent): void {
     this.world.observe(event);
     this.isDisturbed ||= isDisturbance(event, ['crash', 'cut', 'recovery']);
+    this.#observeInjectedFault(event);
     switch (event.type) {
       case 'probe':
         return this.#observeProbe(event);
@@ -170,7 +172,7 @@ export class RunFacts {
       case 'pause':
         return this.#recordFault(event.at);
       case 'fault':
-        return event.phase === 'begin' ? this.#beginFault(event) : undefined;
+        return event.phase === 'begin' ? this.#recordFault(event.at) : undefined;
       case 'calm':
         return this.#watchers.notify('onCalm');
       case 'invoke':
@@ -207,15 +209,19 @@ export class RunFacts {
     }
   }
 
-  #beginFault({ kind, nodes: [node = ''], at }: EventOf<'fault'>): void {
-    if (kind === 'slow-node' && this.workers.includes(node)) this.#straggler ??= node;
-    if (kind === 'slow-node' && node === this.#straggler) this.firstFaultAt ??= at;
-    else this.#recordFault(at);
-  }
-
   #recordFault(at: Millis): void {
     this.firstFaultAt ??= at;
-    this.hasOtherFault = true;
+  }
+
+  /** Duplicates aren't faults, and a program can't lift its time limits by flooding a node. */
+  #observeInjectedFault(event: TraceEvent): void {
+    if (event.type === 'fault' && event.kind === 'slow-node') {
+      const [node = ''] = event.nodes;
+      if (this.workers.includes(node)) this.straggler ??= node;
+      if (node === this.straggler) return;
+    }
+    if (event.type === 'hold' || (event.type === 'drop' && event.why === 'queue-full')) return;
+    this.hasOtherFault ||= isDisturbance(event, ['recovery']);
   }
 
   #endCoordinatorLife(at: Millis): void {

@@ -181,19 +181,16 @@ class ScheduleRules extends RulesWithFacts<Context, RunFacts> {
     const { factor, parallel, straggler } = SLACK;
     const fast = factor * job.maxDuration(workers.length, 2) + parallel;
     const slowed = factor * job.maxDuration(workers.length - 1, 2) + straggler;
-    this.#expectDone('parallel-speed', fast, () => this.facts.firstFaultAt === undefined);
-    this.#expectDone('backs-up-stragglers', slowed, () => !this.facts.hasOtherFault);
+    this.#expectDone('parallel-speed', fast);
+    this.#expectDone('backs-up-stragglers', slowed);
   }
 
-  #expectDone(
-    rule: 'parallel-speed' | 'backs-up-stragglers',
-    within: Millis,
-    isApplicable: () => boolean,
-  ): void {
+  #expectDone(rule: 'parallel-speed' | 'backs-up-stragglers', within: Millis): void {
     const { coordinator = '', workers, world, job } = this.facts;
     this.context.after(within, () => {
       if (this.facts.doneAt !== undefined || !this.facts.isAwaited || !job) return;
-      if (!isApplicable()) return;
+      const { straggler, hasOtherFault } = this.facts;
+      if (hasOtherFault || (rule === 'parallel-speed' && straggler !== undefined)) return;
       const nodes = workers.map((id) => world.node(id));
       const now = this.context.now();
       const shares = nodes.map((one) => `${one.id} ${formatMs(Math.round(one.workedUntil(now)))}`);

@@ -6,4 +6,11 @@ export type IntendedChange = {
 };
 
 /** The scores that have changed on purpose since the newest release. Each release empties this. */
-export const INTENDED_CHANGES: readonly IntendedChange[] = [];
+export const INTENDED_CHANGES: readonly IntendedChange[] = [
+  {
+    changelog: "a task must get a new backup if its backup's worker crashes",
+    differences: {
+      lab2: /^2d-lost-(map|reduce)-backup, .*: absent → |^2d-(slow-map|swarm), .*: (\S+) \d\/[46] → \3 \d\/[35]$/,
+    },
+  },
+];
