@@ -5,6 +5,7 @@ import {
   formatLimit,
   quote,
   RefusedError,
+  refuseIfStuck,
   type ArchiveEntry,
   type Item,
 } from './items.ts';
@@ -74,7 +75,7 @@ export async function openArchive(item: Item, budget: UploadBudget): Promise<Ite
   budget.spend('listed', ENTRIES_PER_ARCHIVE);
   const bytes = await budget.read(item);
   const list = detectFormat(bytes, name, shown) === 'tar' ? listTar : listZip;
-  const entries = await list(bytes, shown, budget);
+  const entries = await refuseIfStuck(list(bytes, shown, budget), shown);
   budget.spend('listed', countUnlistedFolders(entries));
   return arrangeEntries(entries, path);
 }

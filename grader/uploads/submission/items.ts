@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { escapeControlChars } from '../../util/escape-control-chars.ts';
+import { rejectIfStuck } from '../../util/reject-if-stuck.ts';
 
 export type Item = {
   readonly name: string;
@@ -35,6 +36,10 @@ export function describeProblem(error: unknown, item: Pick<Item, 'path'>): strin
   const { code = String(error) } = error as NodeJS.ErrnoException;
   return `${quote(item.path)} cannot be read: ${code}.`;
 }
+
+/** Turns a library's hang into a refusal, so that it affects only this submission. */
+export const refuseIfStuck = <T>(reading: Promise<T>, shown: string): Promise<T> =>
+  rejectIfStuck(reading, () => new RefusedError(`Reading ${quote(shown)} never finished.`));
 
 /** Whether a file is hidden, or was left by an operating system, editor or package manager. */
 export const isClutter = (name: string): boolean =>
@@ -150,6 +155,8 @@ function arrangeLevel(entries: readonly EntryWithin[], outer: string): Item[] {
 
 /** Matches absolute paths and `..` segments. Some Windows programs use backslashes in archives. */
 const ESCAPES_ROOT = /^([a-z]:)?[/\\]|(^|[/\\])\.\.([/\\]|$)/i;
+/** `zip -r lab4.zip . ../lab3-raft` stores this prefix. Like tar and unzip, we drop it. */
+const PARENT_PREFIX = /^(?:\.\.?(?:[/\\]+|$))+/;
 const NEEDS_CLEANING = /\\|\/\/|\/$|(^|\/)\.(\/|$)/;
 
 const cleanPath = (written: string): string =>
@@ -162,7 +169,7 @@ const cleanPath = (written: string): string =>
 export function arrangeEntries(entries: readonly ArchiveEntry[], archive: string): Item[] {
   const within: EntryWithin[] = [];
   for (const entry of entries) {
-    const written = entry.path.normalize();
+    const written = entry.path.normalize().replace(PARENT_PREFIX, '');
     const rest = NEEDS_CLEANING.test(written) ? cleanPath(written) : written;
     if (rest === '') continue;
     if (ESCAPES_ROOT.test(written))

@@ -21,13 +21,22 @@ function isNeeded({ name, size, type }: TarHeader): boolean {
   // Gradescope's metadata file is YAML, and can be large.
   const mayBeLarge = ARCHIVE_EXTENSION.test(name) || name.endsWith('.yml');
   if (size > (mayBeLarge ? MAX_ARCHIVE_BYTES : MAX_FILE_BYTES)) return false;
-  return !name.split('/', 100).some((one) => one !== '.' && isClutter(one));
+  return !name.split('/', 100).some((one) => one !== '.' && one !== '..' && isClutter(one));
+}
+
+/**
+ * Reads a body to its end. The decoder reads ahead, so `cancel` could drop a later entry's body
+ * instead, and that stream would never end.
+ */
+async function skipBody(body: ParsedTarEntry['body']): Promise<void> {
+  const reader = body.getReader();
+  while (!(await reader.read()).done);
 }
 
 async function readEntry({ header, body }: ParsedTarEntry): Promise<ArchiveEntry> {
   const { name: path, type = 'file', size, mtime } = header;
   const content = isNeeded(header) ? await buffer(body) : undefined;
-  if (!content && size > 0) await body.cancel();
+  if (!content && size > 0) await skipBody(body);
   const read = async (): Promise<Buffer> => {
     if (content || size === 0) return content ?? Buffer.alloc(0);
     throw new RefusedError(`${quote(path)} is hidden or too large, so it was not unpacked.`);
@@ -98,7 +107,8 @@ export async function listTar(
       meter.addHeader(entry.header);
       // A hard link stands for an earlier file in the same tar.
       const original = type === 'link' ? entries.get(linkname) : undefined;
-      entries.set(path, original?.kind === 'file' ? { ...original, path } : await readEntry(entry));
+      const own = await readEntry(entry);
+      entries.set(path, original?.kind === 'file' ? { ...original, path } : own);
     }
   } catch (error) {
     if (error instanceof RefusedError) throw error;

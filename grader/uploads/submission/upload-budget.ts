@@ -1,5 +1,5 @@
 /** Limits the total work of reading one submission, across all its folders and archives. */
-import { formatLimit, quote, RefusedError, type Item } from './items.ts';
+import { formatLimit, quote, RefusedError, refuseIfStuck, type Item } from './items.ts';
 import { MAX_DEPTH, MAX_ENTRIES, MAX_UNPACKED_BYTES } from './limits.ts';
 
 /** Thrown when a limit is exceeded. The whole submission is rejected, not just the current file. */
@@ -68,7 +68,7 @@ export class UploadBudget {
 
   read(file: Item): Promise<Buffer> {
     this.spend('bytes', Math.max(file.size, file.packedSize ?? 0));
-    return file.read();
+    return refuseIfStuck(file.read(), file.path);
   }
 
   #refuse(sentence: string): never {
