@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { studentEntry } from '../../../course/paths.ts';
+import { labFolder, studentEntry } from '../../../course/paths.ts';
 import type { Lab } from '../../../kit/manifest.ts';
 import { Snapshot } from '../../../util/snapshot.ts';
 import { isCourseFile } from '../bundle/program-folder.ts';
@@ -17,5 +17,8 @@ export function takeSnapshot(
     ...lab.lower.map((dep) => findSiblingEntry(dep, entry)),
     ...Object.values(chooseDependencyPrograms(lab, entry, base)).map((dep) => dep.entry),
   ].map((file) => path.resolve(file));
-  return new Snapshot(entries.filter((file) => !isCourseFile(file)).map(path.dirname));
+  const folders = entries.filter((file) => !isCourseFile(file)).map(path.dirname);
+  // `--entry` may name any folder. The student's labs are hashed and saved, so they're read whole.
+  const ownFolders = [lab, ...lab.lower].map(labFolder);
+  return new Snapshot(folders, (folder) => !ownFolders.includes(folder));
 }
