@@ -3,6 +3,7 @@ import { readArgs as readArgsOn } from '../../../cli/args/args.ts';
 import { parseTarget } from '../../../cli/args/targets.ts';
 import { UsageError } from '../../../util/usage-error.ts';
 import { LABS } from '../../../labs/index.ts';
+import { createTestFolder, writeFiles } from '../../support/temp-folder.ts';
 
 /** Pins the platform, because the advice on Windows is quoted for PowerShell. */
 const readArgs: typeof readArgsOn = (name, args, env = {}) => readArgsOn(name, args, env, 'linux');
@@ -74,6 +75,24 @@ test('a `--verbose` that npm swallowed is detected too', () => {
     'npm run grade lab1a -- --verbose',
   );
   expect(readArgs('grade', ['lab1a', '--verbose'], env).flags.verbose).toBe(true);
+});
+
+test("npm's own settings aren't mistaken for swallowed flags", () => {
+  const top = createTestFolder('npmrc-');
+  writeFiles(top, { '.npmrc': '; comment\r\nloglevel = "verbose"\r\njson\r\nonly=prod ; old\r\n' });
+  const settings = {
+    npm_config_userconfig: `${top}/.npmrc`,
+    npm_config_loglevel: 'verbose',
+    npm_config_json: 'true',
+    npm_config_only: 'prod',
+    npm_config_jobs: 'max',
+  };
+  expect(readArgs('grade', ['lab1'], settings).flags).toEqual({});
+  expect(() => readArgs('grade', ['lab1'], { ...settings, npm_config_only: 'true' })).toThrow(
+    "npm didn't pass on --only,",
+  );
+  const npx = { npm_config_yes: 'true', npm_command: 'exec' };
+  expect(readArgs('reset', ['lab1'], npx).flags).toEqual({});
 });
 
 test('a value that npm passed as a positional is matched with its flag', () => {
