@@ -9,7 +9,7 @@ import { describeWriteError } from '../../util/write-errors.ts';
 import { loadSuite, type CustomSuite } from '../../suites/load-suite.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import { didYouMean } from '../args/did-you-mean.ts';
-import { resolveTypedPath } from '../args/typed-path.ts';
+import { resolveOutputPath, resolveTypedPath } from '../args/typed-path.ts';
 import { describePackedSuite, nameSuite } from '../workspace/pack-suite.ts';
 import {
   planWorkspace,
@@ -136,7 +136,7 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
       `Specify one new folder: ${formatCommand('init ../my-labs')}. ` +
         `To choose labs, add: ${formatFlags('--labs lab1,lab3')}`,
     );
-  const folder = path.resolve(process.env['INIT_CWD'] ?? '.', typed);
+  const folder = resolveOutputPath(typed);
   if (tryWriting(typed, () => finishWorkspace(folder))) {
     console.log(`Finished an interrupted init. ${typed} is a workspace with that run's options.`);
     return 0;

@@ -12,7 +12,7 @@ import { describeWriteError } from '../../../util/write-errors.ts';
 import { writeFileAtomic } from '../../../util/write-file-atomic.ts';
 import { finishUpdate, PREPARED_FOLDER } from './finish-update.mjs';
 import { detectStyle } from '../../../formats/text/terminal-style.ts';
-import { resolveTypedPath } from '../../args/typed-path.ts';
+import { resolveOutputPath, resolveTypedPath } from '../../args/typed-path.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import {
   describeChangedChoice,
@@ -161,7 +161,7 @@ export async function updateCommand({ words, flags }: CommandLine<'update'>): Pr
   const [arg, extra] = words;
   if (extra !== undefined)
     throw new UsageError(`Specify only one source: ${formatCommand(`update ${arg}`)}`);
-  const root = flags.into === undefined ? WORKSPACE : resolveTypedPath(flags.into);
+  const root = flags.into === undefined ? WORKSPACE : resolveOutputPath(flags.into);
   if (!readWorkspaceRecord(root) && !fs.existsSync(path.join(root, START_FILE)))
     throw updateError(`${root} is neither a workspace nor a clone of the course.`);
   const print = createPrinter(detectStyle());
