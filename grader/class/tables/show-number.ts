@@ -1,4 +1,4 @@
-/** Applies a spreadsheet's number format, where the stored number alone would mean something else. */
+/** Applies a spreadsheet's number format, where the number alone would mean something else. */
 
 /** Splits a format into quoted text, escaped characters, `[Red]` and the like, and single codes. */
 const TOKEN = /"[^"]*"|[\\_*].|\[[^\]]*\]|./gs;

@@ -1,4 +1,4 @@
-/** Whole commands report a fault in the grader or on the disk, and write only where they're told. */
+/** Commands report a fault in the grader or on the disk, and write only where they're told. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';

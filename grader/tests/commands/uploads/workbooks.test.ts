@@ -72,7 +72,7 @@ describe('a cell is read as it is shown', () => {
   });
 });
 
-test('the first visible tab with more than a title is read, even if it has only a header', async () => {
+test('the first visible tab with more than a title is read, even a bare header', async () => {
   const header = ['submission', 'students'];
   const old = [header, ['a.zip', 'bo']];
   const tabs = [{}, { rows: old, state: 'veryHidden' }, { rows: [['Spring']] }];

@@ -30,8 +30,10 @@ export function writeWorkbookFiles(tabs: Tab[], date1904 = '0'): Files {
     const content = `${formula ? `<f>${formula}</f>` : ''}<v>${value}</v>`;
     return `<c r="${place}" s="${formats.indexOf(format)}" t="${type}">${content}</c>`;
   };
-  const formatRow = (row: Cell[], i: number): string =>
-    `<row r="${i + 1}">${row.map((cell, j) => formatCell(cell, `${'ABCDEFGH'[j]}${i + 1}`)).join('')}</row>`;
+  const formatRow = (row: Cell[], i: number): string => {
+    const cells = row.map((cell, j) => formatCell(cell, `${'ABCDEFGH'[j]}${i + 1}`));
+    return `<row r="${i + 1}">${cells.join('')}</row>`;
+  };
 
   const files: Record<string, string> = {};
   const sheets: string[] = [];
