@@ -30,7 +30,7 @@ test("the README's total is that of the required labs and their notes", () => {
   const reading = Math.round(hours.reduce((a, b) => a + b));
   const parts = LABS.filter(({ elective }) => !elective).flatMap(listRequiredParts);
   const total = sumHours([...parts, { hours: `${reading}–${reading}` }]);
-  expect(read('README.md')).toContain(`${total} hours in all**, including ${reading} hours`);
+  expect(read('README.md')).toContain(`${total} hours in all**, including up to ${reading} hours`);
 });
 
 test.each(LABS.filter(({ wayIn }) => wayIn))('the README offers $id as a way in', (lab) => {
