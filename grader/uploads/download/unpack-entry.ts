@@ -28,7 +28,7 @@ export type UnpackedEntry = {
  * Saves a permanent copy of the submission. Reports refer to lines in these files, and replaying a
  * saved failure needs the code.
  */
-function keepCopy(labs: FilesByLab): string {
+export function keepCopy(labs: FilesByLab): string {
   const name = createHash('sha256').update(JSON.stringify(labs)).digest('hex').slice(0, 8);
   const top = path.join(GRADES_FOLDER, 'submissions', name);
   try {
