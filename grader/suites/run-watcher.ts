@@ -33,8 +33,9 @@ type Complaint = { readonly frame: string; readonly text: string };
 function findIdleFilters(id: string, results: readonly ScenarioResult[]): Complaint[] {
   const uses = results.flatMap(({ filters = {} }) => Object.entries(filters));
   const text =
-    `this fault filter never matched a message in ${id}. Check its fields. ` +
-    'If only other designs send such a message, add optional: true to it.';
+    `this fault filter never matched a message in ${id}. Check its fields. Add optional: true if ` +
+    'it may match nothing: for example, if you assert that its count is 0, if it blocks a ' +
+    'direction that stays silent, or if only other designs send such a message.';
   return [...groupBy(uses, ([frame]) => frame)]
     .filter(([, all]) => !all.some(([, hasMatched]) => hasMatched))
     .map(([frame]) => ({ frame, text }));

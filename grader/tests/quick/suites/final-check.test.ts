@@ -67,3 +67,8 @@ test('every setup occurs equally often with any salt, and only in scenarios that
   expect(pickSetups('backlog', '')).not.toEqual(sizes);
   expect(new Set(pickSetups('size', '', false))).toEqual(new Set([1]));
 });
+
+test('a cluster of one server is outside the contract, and the error says so', async () => {
+  const story = (await loadKit('lab3')).createStory(new World({ seed: '' }), {});
+  expect(() => story.startServers(1)).toThrow('two to seven servers, not 1');
+});

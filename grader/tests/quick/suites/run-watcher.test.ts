@@ -51,7 +51,7 @@ test.each<(story) => unknown>([
 
 test.each<(story) => unknown>([
   (story) => (story.nemesis.isolate('n2'), story.startServers(2)),
-  (story) => (story.nemesis.isolate('n3'), story.startServers(story.seed === 'one' ? 1 : 3)),
+  (story) => (story.nemesis.isolate('n3'), story.startServers(story.seed === 'one' ? 2 : 3)),
   async (story) => {
     await story.startServers(2, { puppets: ['n2'] });
     story.puppet('n2');
