@@ -116,5 +116,8 @@ export function formatSummary(
     canChangeScores || labsAtRisk.length > 0
       ? 'Scores can change: the tests, or the code that runs them, are different. Grade again.'
       : 'Scores do not change: the labs that you already had are graded as before.',
+    ...(Number.parseInt(after) > Number.parseInt(before)
+      ? ['This is a new major version. Read "What you must do" in the course\'s CHANGELOG.md.']
+      : []),
   ];
 }

@@ -22,6 +22,13 @@ async function expectRefusal(student: Folder, source: string, sentence: RegExp):
   expect([student.readAll(), student.git('rev-parse', 'HEAD')]).toEqual(before);
 }
 
+test("a new major version points to the changelog's upgrade steps", async () => {
+  const course = createCourse();
+  const student = course.clone();
+  course.commit(withVersion('2.0.0'));
+  expect((await student.update('origin')).out).toContain('"What you must do"');
+});
+
 test('keeps an edited file, shows its skeleton diff, and updates the rest', async () => {
   const course = createCourse();
   const student = course.clone().commit(WORK);
