@@ -54,10 +54,7 @@ export function holdsScores(
 }
 
 /** Lists the assignments that left their gradebook column, although no flag asked for that. */
-export function listStrayMoves(
-  { session, items, typedColumn }: ColumnInputs,
-  cells: readonly AuditedCell[] = [],
-): string[] {
+export function listStrayMoves({ session, items, typedColumn }: ColumnInputs): string[] {
   const { before, list, columns } = session;
   const { roster } = list;
   if (!roster) return [];
@@ -75,11 +72,9 @@ export function listStrayMoves(
         isSameName(typedColumn, showKey(key)) ||
         (!located && isSameName(typedColumn, findTitle(showKey(key)))));
     if (isAskedFor) return [];
-    if (located) return `${name} would move from ${showColumn(columnKey)} to ${showColumn(key)}.`;
-    const holders = listKeys(roster.header).filter(
-      (one) => !before.rosterKeys.includes(one) && holdsScores(listScored(cells, key), one),
-    );
-    return holders.length === 1 && holders[0] === key ? [] : describeLostColumn(item, roster.file);
+    return located
+      ? `${name} would move from ${showColumn(columnKey)} to ${showColumn(key)}.`
+      : describeLostColumn(item, roster.file);
   });
 }
 

@@ -2,6 +2,7 @@
  * Merges the attempts (uploads) from earlier grading runs with those in the current download, so
  * that grading a partial download loses no grades.
  */
+import path from 'node:path';
 import { listReleasedTexts } from '../../course/skeletons.ts';
 import { listDependencyLabs } from '../../engine/parent/submission/dependency-labs.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
@@ -38,6 +39,10 @@ export function digestProgram({ parsed, history }: Attempt, lab: Lab): string {
     (program ? digestOf(JSON.stringify([program.files, program.refused, dependencies])) : '')
   );
 }
+
+/** Returns a name for the decisions file that no other version of a lab's code can have. */
+export const nameVersion = ({ name, paths }: Attempt, digest: string): string =>
+  `${path.posix.basename((paths.length === 1 && paths[0]) || name)}@${digestOf(digest).slice(0, 6)}`;
 
 /**
  * Whether an entry is unedited starter code. This is needed for ledgers from version 1.2.0, which
@@ -121,6 +126,9 @@ function recordAttempt(attempt: Attempt, lab: Lab, merge: Merge): LedgerEntry {
   for (const other of sameName)
     if (digest && other !== saved && other.downloadPath === downloadPath)
       other.replacedIn = downloadPath;
+
+  const isOtherFile = saved?.downloadPath !== downloadPath || saved.modified !== attempt.modified;
+  if (saved?.isAssumedOnTime && isOtherFile) saved.isResent = true;
 
   const fields = {
     ...toEntryFields(attempt, lab, download.labsToGrade),

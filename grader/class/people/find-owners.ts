@@ -5,7 +5,7 @@ import { matchStudents } from './match-students.ts';
 import type { Attempt } from '../download/attempt.ts';
 import { warnAboutRoundedIds, type Roster } from '../tables/roster.ts';
 import { quote } from '../../uploads/submission/items.ts';
-import { isOnlyInLedger, listEntries } from '../download/merge-attempts.ts';
+import { isOnlyInLedger, listEntries, nameVersion } from '../download/merge-attempts.ts';
 import {
   findDecidedStudents,
   findNamedStudents,
@@ -74,6 +74,7 @@ export const NO_HISTORY: MatchHistory = {
  * distinguishes `late/ada.zip` from an earlier `ada.zip`.
  */
 const listOwnNames = (attempt: Attempt): string[] => [
+  ...listEntries(attempt).map(({ digest }) => nameVersion(attempt, digest)),
   ...listEntries(attempt).flatMap(({ downloadPath }) =>
     attempt.paths.map((one) => `${path.posix.basename(downloadPath)}/${one}`),
   ),

@@ -6,12 +6,8 @@ import type { Attempt } from '../download/attempt.ts';
 import type { GradeColumn } from '../grading/grade-class.ts';
 import type { Journal } from '../grading/journal.ts';
 import type { ClassList, FindPolicy, Student } from '../people/class-list.ts';
-import {
-  createTimeFinder,
-  checkExtension,
-  findOverrideTime,
-  type TableColumn,
-} from './find-overrides.ts';
+import { checkExtension, findOverrideTime, type TableColumn } from './find-overrides.ts';
+import { createTimeFinder } from './entered-times.ts';
 import type { LatePolicy } from '../ledger/ledger.ts';
 import type { Records } from './link-records.ts';
 import { isOnlyInLedger } from '../download/merge-attempts.ts';
@@ -67,11 +63,9 @@ export function createLatePolicyFinder(
 
 /** Returns a function that collects a student's deadline, entered times and scores in a lab. */
 export function createPolicyFinder(
-  journal: Journal,
-  columns: readonly TableColumn[],
-  overrides: GradingSession['overrides'],
-  findLatePolicy: GradingSession['findLatePolicy'],
+  session: Pick<GradingSession, 'journal' | 'columns' | 'overrides' | 'records' | 'findLatePolicy'>,
 ): FindPolicy {
+  const { journal, columns, overrides, findLatePolicy } = session;
   return (owner, lab) => {
     const labColumns = columns.filter((column) => column.lab === lab.id);
     const ownOverrides = overrides.get(owner.studentKey) ?? [];
@@ -84,7 +78,7 @@ export function createPolicyFinder(
         `These parts of ${lab.id} have different deadlines or penalties. Grade each part in a ` +
           'separate run.',
       );
-    const findTime = createTimeFinder(owner.attempts, lab, ownOverrides, labColumns, policy.due);
+    const findTime = createTimeFinder(session, owner, lab);
     const findScores = (attempt: Attempt) =>
       labColumns.map((column) => findScore(journal, attempt, column));
     return { ...policy, extendedDue, findTime, findScores };

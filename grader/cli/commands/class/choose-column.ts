@@ -2,36 +2,16 @@
 import { describeLostColumn } from '../../../class/audit/audit-columns.ts';
 import type { Roster } from '../../../class/tables/roster.ts';
 import { quote } from '../../../uploads/submission/items.ts';
-import { listKeys, showKey } from '../../../class/tables/cells.ts';
+import { showKey } from '../../../class/tables/cells.ts';
 import {
   findGradebookColumn,
   findNamedColumns,
   isSameName,
   matchGradebookColumns,
 } from '../../../class/tables/gradebook-column.ts';
-import { hasColumnId } from '../../../class/tables/pair-columns.ts';
 import { isOverlapping, type GradeItem } from '../../../class/term/grade-items.ts';
 import { UsageError } from '../../../util/usage-error.ts';
 import { locateItem, type ItemQuery, type KnownTable } from './find-grade-item.ts';
-
-/**
- * Pairs a missing column that has no ID with the one new column that begins with its title. The
- * audit stops the run unless that column has the missing one's scores.
- */
-export function addLongerTitles(table: KnownTable, typed: string | undefined): KnownTable {
-  const { roster, items } = table;
-  if (!roster) return table;
-  const pairs = new Map(table.pairs);
-  for (const { column, columnKey } of items) {
-    if (column === undefined || !isSameName(typed ?? column, column)) continue;
-    if (columnKey === '' || pairs.has(columnKey) || hasColumnId(columnKey, roster)) continue;
-    const [index = -1, other] = matchGradebookColumns(roster.header, column);
-    const key = listKeys(roster.header)[index];
-    if (key && other === undefined && ![...table.pairs.values()].includes(key))
-      pairs.set(columnKey, key);
-  }
-  return { ...table, pairs };
-}
 
 /** Returns the index of the column that an earlier run filled. @throws UsageError */
 export function requireColumn(item: GradeItem, roster: Roster, table: KnownTable): number {

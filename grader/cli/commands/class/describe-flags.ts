@@ -100,7 +100,7 @@ export function describeSuiteChanges(
       ? []
       : [`The previous run used ${before}; this run uses ${after}.`]),
     ...(isChanged ? ['The suite has changed since the previous run.'] : []),
-    ...(isChanged && (reports ?? reportsPath) !== undefined ? [EARLIER_REPORTS] : []),
+    ...(isChanged && (reports ?? reportsPath) ? [EARLIER_REPORTS] : []),
   ];
 }
 

@@ -1,4 +1,3 @@
-import { isForOneAssignment } from '../../../class/download/lateness.ts';
 import { relativeToTable } from '../../../class/tables/class-files.ts';
 import type { Cells } from '../../../class/tables/cells.ts';
 import type { TableColumn } from '../../../class/term/find-overrides.ts';
@@ -44,21 +43,6 @@ function describeAssignment(
 }
 
 /**
- * A newer export replaces the roster of the other columns that it covers, because the older one
- * lacks the latest students and manual grades.
- */
-function shareRoster({ ledger, list, layout, columns }: GradingSession, rosterPath?: string): void {
-  if (!list.roster || isForOneAssignment(list.roster)) return;
-  for (const assignment of ledger.assignments ?? []) {
-    const { name, columnKey } = assignment;
-    const isAdded = ledger.flags?.[name]?.['column'] === undefined;
-    const isExported =
-      layout.roster.includes(columnKey) && !columns.some(({ key }) => key === columnKey);
-    if (isAdded || isExported) assignment.rosterPath = rosterPath;
-  }
-}
-
-/**
  * Saves this run's assignments in the ledger. A `--student` run keeps the previously saved suite
  * and flags, so that it doesn't affect later runs.
  */
@@ -70,10 +54,9 @@ export function recordAssignments(
   const { ledger, columns, files, list } = session;
   const paths = {
     rosterPath: list.roster && relativeToTable(files, list.roster.file),
-    reportsPath: reports && (relativeToTable(files, reports) || '.'),
+    reportsPath: reports === undefined ? '' : relativeToTable(files, reports) || '.',
   };
-  shareRoster(session, paths.rosterPath);
-  ledger.reportsPath = paths.reportsPath ?? ledger.reportsPath;
+  ledger.reportsPath = paths.reportsPath || ledger.reportsPath;
   ledger.encoding = session.encoding;
   for (const target of recalled.targets) {
     const column = columns.find(({ name }) => name === target.name);

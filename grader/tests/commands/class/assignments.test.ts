@@ -248,8 +248,6 @@ test("a suite with the same folder name and scenario IDs doesn't overwrite the f
   });
   const replaced = await run(SUITE);
   expect([replaced.code, replaced.table]).toEqual([0, { tests: '201,' }]);
-  // A resaved backup looks the same, so the missing column is named.
-  expect(replaced.said).toMatch(/no longer has[^]*! .*lab1-tests.*: ada/i);
 });
 
 test.each([
