@@ -41,8 +41,10 @@ export function digestProgram({ parsed, history }: Attempt, lab: Lab): string {
 }
 
 /** Returns a name for the decisions file that no other version of a lab's code can have. */
-export const nameVersion = ({ name, paths }: Attempt, digest: string): string =>
-  `${path.posix.basename((paths.length === 1 && paths[0]) || name)}@${digestOf(digest).slice(0, 6)}`;
+export function nameVersion({ name, paths }: Attempt, digest: string): string {
+  const file = (paths.length === 1 && paths[0]) || name;
+  return `${path.posix.basename(file)}@${digestOf(digest).slice(0, 6)}`;
+}
 
 /**
  * Whether an entry is unedited starter code. This is needed for ledgers from version 1.2.0, which

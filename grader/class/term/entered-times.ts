@@ -84,8 +84,9 @@ function couldMeanOther({ row, isLate }: TimedRow, attempt: Attempt, lab: Lab): 
 
 function showVersion(attempt: Attempt, lab: Lab): string {
   const { downloadPath = '', replacedIn } = attempt.history?.entries[lab.id] ?? {};
-  const place = `${replacedIn ? 'formerly in' : 'in'} ${path.posix.basename(downloadPath) || 'an earlier download'}`;
-  return `${nameVersion(attempt, digestProgram(attempt, lab))} (${place})`;
+  const name = nameVersion(attempt, digestProgram(attempt, lab));
+  const download = path.posix.basename(downloadPath) || 'an earlier download';
+  return `${name} (${replacedIn ? 'formerly in' : 'in'} ${download})`;
 }
 
 function explainOpenRow(label: string, candidates: readonly Attempt[], lab: Lab): string {

@@ -6,7 +6,7 @@ import type { Attempt } from '../download/attempt.ts';
 import type { GradeColumn } from '../grading/grade-class.ts';
 import type { Journal } from '../grading/journal.ts';
 import type { ClassList, FindPolicy, Student } from '../people/class-list.ts';
-import { checkExtension, findOverrideTime, type TableColumn } from './find-overrides.ts';
+import { checkExtension, findOverrideTime } from './find-overrides.ts';
 import { createTimeFinder } from './entered-times.ts';
 import type { LatePolicy } from '../ledger/ledger.ts';
 import type { Records } from './link-records.ts';

@@ -15,8 +15,8 @@ export function openSaltAndSaySo(): string {
   const salt = openOwnSalt();
   createPrinter(detectStyle())(
     isNew
-      ? `Generated a new secret salt in ${toTypedPath(file)}. Other copies of the course, such as ` +
-          "a TA's, have their own. To get the same seeds in both, copy that file."
+      ? `Generated a new secret salt in ${toTypedPath(file)}. Other copies of the course, ` +
+          "such as a TA's, have their own. To get the same seeds in both, copy that file."
       : `The seeds come from the secret salt in ${toTypedPath(file)}.`,
   );
   return salt;

@@ -79,7 +79,8 @@ export function checkSameClass(session: GradingSession, typed: LatePolicy): stri
   const heirs = graded.filter(({ number }) => members.has(number));
   if (heirs.length > 0)
     throw new UsageError(
-      `${doubt} Nothing was written, because earlier grades would count for ${listLabels(heirs)}.\n` +
+      `${doubt} Nothing was written, because earlier grades would count for ` +
+        `${listLabels(heirs)}.\n` +
         'For a new class, pass a new file to --out. If it is the same class, add --same-class.',
     );
   // A worksheet often lists only one group.

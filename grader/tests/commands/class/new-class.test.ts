@@ -63,7 +63,7 @@ test.each([
   expect((await next(roster, who, flags)).code).toBe(0);
 });
 
-test('a roster with nobody in common may be a second section, and is asked about once', async () => {
+test('a roster with nobody in common may be a second section, and is a question once', async () => {
   const { next } = await start();
   expect(await next('zoe yan', 'zoe')).toMatchObject({
     code: 1,

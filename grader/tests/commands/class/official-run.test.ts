@@ -1,4 +1,4 @@
-/** `--student LOGIN --open` repeats the run behind a grade, in a clone that has a different salt. */
+/** `--student LOGIN --open` repeats the run behind a grade, even in a clone without its salt. */
 import fs from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { Course } from '../../support/cli/bad-input/course.ts';
