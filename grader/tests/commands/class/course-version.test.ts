@@ -24,6 +24,7 @@ const IS_SCORING = {
   suites: true,
   tests: false,
   tools: false,
+  uploads: false,
   util: true,
   viewer: false,
 };

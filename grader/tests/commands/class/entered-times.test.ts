@@ -1,6 +1,8 @@
 /** A "handed in" row describes one version of the code, although every upload has the same name. */
-import { expect, test } from 'vitest';
 import fs from 'node:fs';
+import { expect, test } from 'vitest';
+import { restoreCommand } from '../../../cli/commands/class/restore.ts';
+import { captureOutput } from '../../support/capture-output.ts';
 import { HEADER } from '../../support/class/start-term.ts';
 import {
   CLIENT,
@@ -103,4 +105,12 @@ test("a row for a download that is still to come doesn't make the first attempt 
   writeFiles(top, { 'roster.csv': 'Login\nada\nbo\n', 'other/bo.zip': work(1) });
   expect((await grade('other', undefined, row('', LATE))).result).toEqual([1, '50']);
   expect((await grade('late', work(100), row('', LATE))).result).toEqual([0, '90']);
+});
+
+test("a row for an undone attempt doesn't pass to the first attempt", async () => {
+  const { top, grade } = await start([]);
+  await grade('late', work(100), row('ada.zip', LATE));
+  await captureOutput(() => restoreCommand([`${top}/grades.before.csv`]));
+  expect((await grade('in', undefined, row('ada.zip', LATE))).result).toEqual([0, '50']);
+  expect((await grade('late', undefined, row('ada.zip', LATE))).result).toEqual([0, '90']);
 });
