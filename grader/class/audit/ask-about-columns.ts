@@ -6,7 +6,6 @@ import { isPlaceholder, isSameGrade } from '../tables/statuses.ts';
 import { isTargetName } from '../term/grade-items.ts';
 import { isSameWork } from '../term/move-grades.ts';
 import {
-  holdsScores,
   isUsualColumn,
   listScored,
   listTakenTitles,
@@ -68,17 +67,11 @@ const askAboutTakenName = (run: ColumnInputs): string[] =>
       : [],
   );
 
-/** Matches the grade column of an export that covers only one assignment. */
-const GENERIC_TITLE = /^(grade|mark|score|points|points_awarded)$/i;
-
 /** Asks about a gradebook column whose grades give way to those of different work, or a trial. */
 function askAboutTakenColumn({ session, items }: ColumnInputs, { cells }: AuditedTable): string[] {
-  const { columns, pairs, column, list, isNewWorksheet } = session;
+  const { columns, pairs, column, isNewWorksheet } = session;
   if (column === undefined || isNewWorksheet) return [];
   return columns.flatMap((own) => {
-    const isGeneric =
-      GENERIC_TITLE.test(showKey(own.key)) && list.roster?.columns.Moodle === undefined;
-    if (isGeneric && !holdsScores(listScored(cells, own.key), own.key)) return [];
     const last = items.find(
       (item) =>
         (pairs.get(item.columnKey) ?? item.columnKey) === own.key &&
@@ -233,17 +226,8 @@ function askAboutUnknownColumns(run: ColumnInputs, table: AuditedTable): string[
   ];
 }
 
-/** Asks about an assignment whose gradebook column the ledger has stopped recording. */
-const askAboutForgottenColumn = ({ session: { ledger }, items }: ColumnInputs): string[] =>
-  items.flatMap(({ name, column }) =>
-    column !== undefined && ledger.flags?.[name] && !ledger.flags[name]['column']
-      ? `? The table no longer records the column for ${name}. Pass --column ${quote(column)}.`
-      : [],
-  );
-
 export const askAboutColumns = (run: ColumnInputs, table: AuditedTable): string[] => [
   ...askAboutDroppedSuite(run),
-  ...askAboutForgottenColumn(run),
   ...askAboutTakenName(run),
   ...askAboutTakenColumn(run, table),
   ...askAboutNewWorksheet(run, table),

@@ -66,17 +66,13 @@ test("another lab's score that vanishes during grading needs review", async () =
 });
 
 /** Describes a run that puts `lab1`, which was last graded with a suite in "Lab 1", in `key`. */
-function describeRun(
-  key: string,
-  more: Partial<ColumnInputs>,
-  saved: object = { column: 'Lab 1' },
-): ColumnInputs {
+function describeRun(key: string, more: Partial<ColumnInputs>): ColumnInputs {
   const item = { name: 'lab1', lab: 'lab1', target: 'lab1', columnKey: '1 Lab 1', suite: {} };
   const session = {
     columns: [{ ...item, key, formerKey: item.columnKey }],
     otherColumns: [],
     pairs: new Map(),
-    ledger: { flags: { lab1: saved } },
+    ledger: { flags: { lab1: { column: 'Lab 1' } } },
     layout: { roster: [] },
     before: { rosterKeys: [item.columnKey], columnKeys: [], assignments: [item] },
     list: { roster: { header: ['Lab 1', 'Lab 1 journal'], rows: [], columns: {} } },
@@ -101,8 +97,3 @@ test.each([
     expect.stringContaining(sentence),
   ]),
 );
-
-test('a ledger that has forgotten a column needs review', () =>
-  expect(askAboutColumns(describeRun('1 Lab 1', {}, {}), { keys: [], cells: [] })).toEqual([
-    expect.stringContaining('no longer records the column for lab1'),
-  ]));
