@@ -6,6 +6,7 @@ import { isPlaceholder, isSameGrade } from '../tables/statuses.ts';
 import { isTargetName } from '../term/grade-items.ts';
 import { isSameWork } from '../term/move-grades.ts';
 import {
+  holdsScores,
   isUsualColumn,
   listScored,
   listTakenTitles,
@@ -67,11 +68,17 @@ const askAboutTakenName = (run: ColumnInputs): string[] =>
       : [],
   );
 
+/** Matches the grade column of an export that covers only one assignment. */
+const GENERIC_TITLE = /^(grade|mark|score|points|points_awarded)$/i;
+
 /** Asks about a gradebook column whose grades give way to those of different work, or a trial. */
 function askAboutTakenColumn({ session, items }: ColumnInputs, { cells }: AuditedTable): string[] {
-  const { columns, pairs, column, isNewWorksheet } = session;
+  const { columns, pairs, column, list, isNewWorksheet } = session;
   if (column === undefined || isNewWorksheet) return [];
   return columns.flatMap((own) => {
+    const isGeneric =
+      GENERIC_TITLE.test(showKey(own.key)) && list.roster?.columns.Moodle === undefined;
+    if (isGeneric && !holdsScores(listScored(cells, own.key), own.key)) return [];
     const last = items.find(
       (item) =>
         (pairs.get(item.columnKey) ?? item.columnKey) === own.key &&

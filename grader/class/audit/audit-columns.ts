@@ -39,7 +39,7 @@ const MIN_AGREEMENT = 0.9;
  * Whether the column `key` has the scores that were written to `own`, or the manual grades that had
  * replaced them. By default, it looks at the export.
  */
-function holdsScores(
+export function holdsScores(
   own: readonly AuditedCell[],
   key: string,
   read = (cell: AuditedCell): string | undefined => cell.record.rosterRow[key],
