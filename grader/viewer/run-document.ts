@@ -1,4 +1,4 @@
-import type { EventOf, TraceEvent } from '#harness';
+import type { EventOf, Millis, TraceEvent } from '#harness';
 import type { Recording } from '../engine/protocol/recording.ts';
 
 /** The parts of a rule's description that the viewer shows. */
@@ -24,6 +24,8 @@ export type RecordedRun<Events = readonly TraceEvent[]> = {
   readonly events: Events;
   /** The total number of events. If the run was truncated, `events` has fewer. */
   readonly eventCount: number;
+  /** In a truncated run, no event after this time is missing. */
+  readonly completeFrom?: Millis;
   /** Set if `events` is only a part of a run whose length is unknown. */
   readonly isExcerpt?: true;
   /** Set if the run was stopped on request, before it had a verdict. */
@@ -54,10 +56,17 @@ export const WHOLE_RUN = 'Whole run';
 export const isWhole = ({ events, eventCount, isExcerpt }: RecordedRun): boolean =>
   !isExcerpt && events.length >= eventCount;
 
+const ONE_MICROSECOND: Millis = 0.001;
+
+/** Returns the first time from which a run has all of its events. */
+export const findCompleteFrom = (run: RecordedRun): Millis =>
+  isWhole(run) ? 0 : (run.completeFrom ?? Infinity) + ONE_MICROSECOND / 2;
+
 /** The fields that we need from a host's result. */
 type TracedRun = {
   readonly tail: readonly TraceEvent[];
   readonly eventCount: number;
+  readonly completeFrom?: Millis;
   readonly run: {
     readonly digest: string;
     readonly violation?: Omit<EventOf<'violation'>, 'type'> | undefined;
@@ -67,7 +76,7 @@ type TracedRun = {
 
 export function toRecordedRun(
   name: string,
-  { tail, eventCount, run: { digest, violation, isCut } }: TracedRun,
+  { tail, eventCount, completeFrom, run: { digest, violation, isCut } }: TracedRun,
   recording?: Recording,
 ): RecordedRun {
   // A run that is too long to trace has only a sample of its events.
@@ -77,6 +86,7 @@ export function toRecordedRun(
     events: lacksViolation ? [...tail, { ...violation, type: 'violation' }] : tail,
     eventCount,
     digest,
+    ...(completeFrom !== undefined && !lacksViolation && { completeFrom }),
     ...(isCut && { isStopped: true }),
     ...(recording && { recording }),
   };

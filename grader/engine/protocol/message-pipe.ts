@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import type { Readable } from 'node:stream';
 import type { HostMessage } from './messages.ts';
+import { omitRepeatedCells } from './shared-cells.ts';
 
 /**
  * The file descriptor on which a host (worker process) writes to its parent, one message per line.
@@ -19,7 +20,8 @@ const TOO_LARGE: HostMessage = { type: 'too-long' };
 export function serializeHostMessage(message: HostMessage): string {
   let text = '';
   try {
-    text = JSON.stringify(message);
+    const result = message.type === 'result' && { result: omitRepeatedCells(message.result) };
+    text = JSON.stringify({ ...message, ...result });
   } catch (error) {
     // A RangeError means that the JSON exceeds V8's maximum string length.
     if (!(error instanceof RangeError)) throw error;

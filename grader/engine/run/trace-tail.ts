@@ -3,6 +3,7 @@ import { hashText, pack, type FaultKind, type Proof, type Script, type TraceEven
 import type { ReplayDivergence, Divergence, RunWithTrace } from '../protocol/messages.ts';
 import { encodeFault } from './encode-fault.ts';
 import { isPrint, PrintLog } from '../protocol/print-log.ts';
+import { createCellFilter } from '../protocol/shared-cells.ts';
 import { shortenEvent } from './shorten-event.ts';
 
 function selectHashedFields(event: TraceEvent, fault: FaultKind | undefined): object {
@@ -84,7 +85,10 @@ export class TraceTail {
   finish(): Omit<RunWithTrace, 'run'> {
     const recent = this.#events.slice(-this.#maxEvents);
     let bytesLeft = Math.min(MAX_TRACE_BYTES, this.#maxEvents * AVERAGE_EVENT_BYTES);
-    const lastDropped = recent.findLastIndex((event) => (bytesLeft -= byteSize(event)) < 0);
+    const omitRepeatedCells = createCellFilter();
+    const lastDropped = recent.findLastIndex(
+      (event) => (bytesLeft -= byteSize(omitRepeatedCells(event))) < 0,
+    );
     const tail = recent.slice(lastDropped + 1);
     const inTail = new Set(tail);
     const older = this.#proofsAndFaults.filter((event) => !inTail.has(event));

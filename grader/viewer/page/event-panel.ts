@@ -3,6 +3,7 @@ import { describeMoment } from '../run/describe-row.ts';
 import { isQuiet } from '../run/rows.ts';
 import type { RunModel } from '../run/run-model.ts';
 import { html } from './dom.ts';
+import { rememberFold, type PanelMemory } from './panel-memory.ts';
 
 /** Returns an event's payload, for the expandable "Content" section. */
 function findContent(event: TraceEvent): Plain | undefined {
@@ -41,24 +42,19 @@ export function createEventPanel(
   { rows, moments }: RunModel,
   place: number,
   labels: TimelineLabels,
+  panels: PanelMemory,
 ): readonly Node[] {
   const row = rows[place];
   if (!row || isQuiet(row)) return [];
   const shown = row.moments.flatMap((i) => moments[i] ?? []);
   const main = moments[row.main];
   const content = main && findContent(main.event);
-  return [
+  const lines = [
     html('p', { class: 'at' }, `${row.at.toFixed(3)} ms`),
     ...shown.map((moment) => html('p', {}, describeMoment(moment, labels))),
-    ...(content === undefined
-      ? []
-      : [
-          html(
-            'details',
-            {},
-            html('summary', {}, 'Content'),
-            html('pre', {}, formatContent(content)),
-          ),
-        ]),
   ];
+  if (content === undefined) return lines;
+  const title = html('summary', {}, 'Content');
+  const fold = html('details', {}, title, html('pre', {}, formatContent(content)));
+  return [...lines, rememberFold(fold, 'content', panels)];
 }

@@ -7,6 +7,7 @@ import {
 import { toFileName } from '../../engine/parent/evidence/turn-listing.ts';
 import { formatTime } from '../diagram/draw-texts.ts';
 import { isWhole, type RunDocument } from '../run-document.ts';
+import { isWakeUp } from '../run/place-states.ts';
 import { findCallBars } from '../run/proof-calls.ts';
 import { findViolation, type ProofMoment } from '../run/proof.ts';
 import type { RunModel } from '../run/run-model.ts';
@@ -25,7 +26,7 @@ export class Header {
   readonly element = html('header');
   readonly #shown: RunDocument;
   readonly #labels: TimelineLabels;
-  readonly #panels: PanelMemory | undefined;
+  readonly #panels: PanelMemory;
   readonly #onSelect: (moment: number) => void;
   #run: RunModel | undefined;
 
@@ -33,7 +34,7 @@ export class Header {
   constructor(
     shown: RunDocument,
     labels: TimelineLabels,
-    panels: PanelMemory | undefined,
+    panels: PanelMemory,
     onSelect: (moment: number) => void,
   ) {
     this.#shown = shown;
@@ -80,7 +81,9 @@ export class Header {
 
   /** Lists the program's printed output. Clicking a line selects its event. */
   #listOutput({ moments }: RunModel): HTMLElement[] {
-    const said = moments.flatMap(({ event }, i) => (event.type === 'say' ? { ...event, i } : []));
+    const said = moments.flatMap(({ event }, i) =>
+      event.type === 'say' && !isWakeUp(event) ? { ...event, i } : [],
+    );
     if (said.length === 0) return [];
     const lines = said.slice(-MAX_OUTPUT_LINES).map(({ at, node, text, details, i }) => {
       const more = details === undefined ? '' : ` ${JSON.stringify(details)}`;

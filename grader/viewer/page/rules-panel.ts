@@ -26,7 +26,7 @@ export class RulesPanel {
   constructor(
     rules: readonly RuleSummary[],
     viewerState: ViewerState,
-    panels: PanelMemory | undefined,
+    panels: PanelMemory,
     onSelect: () => void,
   ) {
     this.#rules = rules;

@@ -1,50 +1,91 @@
-import type { Recording } from '../../engine/protocol/recording.ts';
-import { findRowCode } from '../run/row-code.ts';
-import type { RunModel } from '../run/run-model.ts';
+import type { ViewerState } from '../run/viewer-state.ts';
 import { CodePanel } from './code-panel.ts';
 import { button, html } from './dom.ts';
+import type { MemoryPanel } from './memory-panel.ts';
 import type { PanelMemory } from './panel-memory.ts';
+import { STATE_TITLE } from './state-panel.ts';
 
-/** The panels next to the diagram: the cluster state and, if recorded, the student's code. */
+const TITLES = { code: 'Your code', memory: STATE_TITLE, cluster: 'Cluster and rules' } as const;
+type Tab = keyof typeof TITLES;
+const TABS = Object.keys(TITLES) as Tab[];
+
+/** On a screen this wide, the code has a column of its own. See run-code.css. */
+const WIDE = '(min-width: 1800px)';
+
+/** The tabs next to the diagram: the student's code if it was recorded, memory, and the cluster. */
 export class SidePanels {
   readonly element: HTMLElement;
+  readonly #viewerState: ViewerState;
   readonly #code: CodePanel;
-  readonly #codeTab = button('Your code', () => this.#choose(true));
-  readonly #clusterTab = button('Cluster and rules', () => this.#choose(false));
-  readonly #panels: PanelMemory | undefined;
-  #isCodeChosen = true;
-  #shown: { readonly run: RunModel; readonly row: number } | undefined;
+  readonly #memory: MemoryPanel;
+  readonly #buttons = TABS.map((tab) =>
+    button(TITLES[tab], () => this.choose(tab), { class: `${tab}-tab` }),
+  );
+  readonly #panels: PanelMemory;
+  readonly #wide = matchMedia(WIDE);
+  #chosen: Tab;
+  /** What the code panel shows. It is redrawn only if one of these differs. */
+  #codeInputs: readonly unknown[] = [];
 
-  /** @param panels given in the editor, which already shows the code, so the cluster comes first */
-  constructor(cluster: HTMLElement, lab: string, panels: PanelMemory | undefined) {
+  /** @param firstTab the tab to show until the reader has chosen one */
+  constructor(
+    viewerState: ViewerState,
+    { cluster, memory }: { readonly cluster: HTMLElement; readonly memory: MemoryPanel },
+    lab: string,
+    panels: PanelMemory,
+    firstTab: Tab,
+  ) {
+    this.#viewerState = viewerState;
     this.#panels = panels;
     this.#code = new CodePanel(lab);
-    const tabs = html('div', { class: 'tabs' }, this.#codeTab, this.#clusterTab);
-    this.element = html('div', { class: 'side' }, tabs, this.#code.element, cluster);
-    this.#showTab(!panels || panels.recall('state-tab') === 'code');
+    this.#memory = memory;
+    this.#chosen = TABS.find((tab) => tab === panels.recall('state-tab')) ?? firstTab;
+    const tabs = html('div', { class: 'tabs' }, ...this.#buttons);
+    this.element = html(
+      'div',
+      { class: 'side' },
+      tabs,
+      this.#code.element,
+      memory.element,
+      cluster,
+    );
+    this.#wide.addEventListener('change', () => this.update());
   }
 
-  /** Switches tabs. Only wide screens show both panels at once. */
-  toggle(): void {
-    this.#choose(!this.#isCodeChosen);
+  /** The tabs that can be chosen for this run, on this screen. */
+  get #tabs(): readonly Tab[] {
+    if (!this.#viewerState.recording) return ['cluster', 'memory'];
+    return this.#wide.matches ? ['memory', 'cluster'] : TABS;
   }
 
-  #choose(isCode: boolean): void {
-    this.#panels?.remember('state-tab', isCode ? 'code' : 'cluster');
-    this.#showTab(isCode);
+  get #shown(): Tab {
+    const tabs = this.#tabs;
+    return tabs.includes(this.#chosen) ? this.#chosen : (tabs[0] ?? 'cluster');
   }
 
-  #showTab(isCode: boolean): void {
-    this.#isCodeChosen = isCode;
-    this.element.classList.toggle('shows-code', isCode);
-    this.#codeTab.setAttribute('aria-pressed', String(isCode));
-    this.#clusterTab.setAttribute('aria-pressed', String(!isCode));
+  showNextTab(): void {
+    const tabs = this.#tabs;
+    this.choose(tabs[(tabs.indexOf(this.#shown) + 1) % tabs.length] ?? 'cluster');
   }
 
-  update(recording: Recording | undefined, run: RunModel, row: number): void {
-    this.element.classList.toggle('has-code', recording !== undefined);
-    if (run === this.#shown?.run && row === this.#shown.row) return;
-    this.#shown = { run, row };
-    if (recording) this.#code.show(recording, findRowCode(recording, run, row));
+  choose(tab: Tab): void {
+    this.#chosen = tab;
+    this.#panels.remember('state-tab', tab);
+    this.update();
+  }
+
+  update(): void {
+    const { recording, run, row, found } = this.#viewerState;
+    const shown = this.#shown;
+    this.element.className = `side shows-${shown}${recording ? ' has-code' : ''}`;
+    for (const [i, tab] of TABS.entries())
+      this.#buttons[i]?.setAttribute('aria-pressed', String(tab === shown));
+    if (shown === 'memory') this.#memory.update();
+
+    const inputs = [run, row, found];
+    if (inputs.every((input, i) => input === this.#codeInputs[i])) return;
+    this.#codeInputs = inputs;
+    const code = this.#viewerState.code;
+    if (recording && code) this.#code.show(recording, code);
   }
 }

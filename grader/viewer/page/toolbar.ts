@@ -1,6 +1,6 @@
 import type { RunDocument } from '../run-document.ts';
-import type { RunModel } from '../run/run-model.ts';
-import type { ViewerState } from '../run/viewer-state.ts';
+import { NO_FILTER } from '../run/run-model.ts';
+import type { Found, ViewerState } from '../run/viewer-state.ts';
 import { button, html } from './dom.ts';
 import { FilterMenu } from './filter-menu.ts';
 
@@ -10,7 +10,18 @@ type ToolbarCommands = {
   /** Moves the focus to the diagram, so that its keyboard shortcuts work. */
   readonly focusRun: () => void;
   readonly zoom: (by: number) => void;
+  /** Called when a new search has found a variable. */
+  readonly showMemory: () => void;
 };
+
+function describeMatches({ rows, hiddenCount }: Found, row: number): string {
+  const place = rows.indexOf(row) + 1;
+  const shown = place > 0 ? `${place} of ${rows.length}` : `${rows.length} found`;
+  if (hiddenCount === 0) return rows.length > 0 ? shown : 'not found';
+  const hidden = `the filter hides ${hiddenCount}`;
+  if (rows.length > 0) return `${shown}, and ${hidden} more`;
+  return `${hidden} ${hiddenCount === 1 ? 'match' : 'matches'}`;
+}
 
 /** The controls for choosing a run, filtering, searching and zooming. */
 export class Toolbar {
@@ -19,7 +30,7 @@ export class Toolbar {
   readonly #onChange: () => void;
   readonly #input = html('input', {
     type: 'search',
-    placeholder: 'Search',
+    placeholder: 'Search, or name a variable',
     'aria-label': 'Search',
     title: 'Press Enter to search, then n for the next result or N for the previous one',
   });
@@ -27,13 +38,15 @@ export class Toolbar {
   readonly #runs: readonly HTMLButtonElement[];
   readonly #past: HTMLButtonElement;
   readonly #filter: FilterMenu;
-  #searched: RunModel | undefined;
+  readonly #showAll: HTMLButtonElement;
+  readonly #showMemory: () => void;
+  #query: string | undefined;
 
   constructor(
     { runs }: RunDocument,
     viewerState: ViewerState,
     onChange: () => void,
-    { showHelp, focusRun, zoom }: ToolbarCommands,
+    { showHelp, focusRun, zoom, showMemory }: ToolbarCommands,
   ) {
     this.#viewerState = viewerState;
     this.#onChange = onChange;
@@ -51,6 +64,13 @@ export class Toolbar {
       'Show causal past',
       does(() => (viewerState.isPastShown = !viewerState.isPastShown)),
     );
+    this.#showMemory = showMemory;
+    this.#showAll = button('Show all', () => {
+      viewerState.setFilter(NO_FILTER);
+      if (!viewerState.found?.rows.includes(viewerState.row)) viewerState.moveToMatch(1);
+      onChange();
+      focusRun();
+    });
     this.#filter = new FilterMenu(viewerState, onChange);
     this.#input.addEventListener('keydown', ({ key, shiftKey }) => {
       if (key === 'Enter') this.search(shiftKey ? -1 : 1);
@@ -64,6 +84,7 @@ export class Toolbar {
       this.#filter.element,
       this.#input,
       this.#found,
+      this.#showAll,
       button('−', () => zoom(1), { 'aria-label': 'Zoom out' }),
       button('+', () => zoom(-1), { 'aria-label': 'Zoom in' }),
       button('Help', showHelp),
@@ -77,17 +98,21 @@ export class Toolbar {
   }
 
   search(direction: 1 | -1): void {
-    if (this.#input.value === '') return;
-    const rows = this.#viewerState.search(this.#input.value, direction);
-    this.#searched = this.#viewerState.run;
-    const place = rows.indexOf(this.#viewerState.row) + 1;
-    this.#found.textContent = rows.length === 0 ? 'not found' : `${place} of ${rows.length}`;
+    const viewerState = this.#viewerState;
+    viewerState.search(this.#input.value);
+    viewerState.moveToMatch(direction);
+    const { found, followedChanges } = viewerState;
+    if (found?.query !== this.#query && followedChanges.length > 0) this.#showMemory();
     this.#onChange();
   }
 
   update(): void {
-    const { runIndex, run } = this.#viewerState;
-    if (run !== this.#searched) this.#found.textContent = '';
+    const { runIndex, row, found } = this.#viewerState;
+    this.#found.textContent = found ? describeMatches(found, row) : '';
+    this.#showAll.hidden = !found?.hiddenCount;
+    // Selecting a variable is a search too.
+    if (found && found.query !== this.#query) this.#input.value = found.query;
+    this.#query = found?.query;
     for (const [i, one] of this.#runs.entries())
       one.setAttribute('aria-pressed', String(i === runIndex));
     this.#past.hidden = !this.#viewerState.isWhole;

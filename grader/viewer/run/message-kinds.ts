@@ -2,6 +2,7 @@ import { canonical, isFields, type Fields, type Plain } from '#harness';
 import type { TimelineEvent } from '../../../labs/harness/timeline/history.ts';
 import type { LabView } from '../lab-view.ts';
 import { NONE, type EventLinks } from './event-links.ts';
+import { isWakeUp, SILENT_TIMERS } from './place-states.ts';
 
 /** The message kind for routine traffic, such as a heartbeat or reply identical to the last one. */
 export const REPEATED = 'repeated messages';
@@ -55,7 +56,8 @@ export function findMessageKinds(
   const kinds: (string | undefined)[] = [];
   for (const [i, { event }] of moments.entries()) {
     const sending = cause[i] ?? NONE;
-    if (event.type !== 'send')
+    if (isWakeUp(event)) kinds.push(SILENT_TIMERS);
+    else if (event.type !== 'send')
       kinds.push(moments[sending]?.event.type === 'send' ? kinds[sending] : undefined);
     else if (finder.isRepeated(event.message, event.node, event.to)) kinds.push(REPEATED);
     else kinds.push(nameMessage(readFields(event.message)));

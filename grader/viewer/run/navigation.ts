@@ -17,8 +17,13 @@ export function lastMoment(run: RunModel, row: number): number {
   return !one || isQuiet(one) ? NONE : (one.moments.at(-1) ?? NONE);
 }
 
-export function nodeOfRow({ moments, ...run }: RunModel, row: number): NodeId | undefined {
-  const event = moments[mainMoment({ moments, ...run }, row)]?.event;
+export function listMoments({ rows }: RunModel, row: number): readonly number[] {
+  const one = rows[row];
+  return !one || isQuiet(one) ? [] : one.moments;
+}
+
+export function nodeOfRow(run: RunModel, row: number): NodeId | undefined {
+  const event = run.moments[mainMoment(run, row)]?.event;
   return event && 'node' in event ? event.node : undefined;
 }
 

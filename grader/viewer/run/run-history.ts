@@ -1,9 +1,11 @@
-import type { NodeId, TraceEvent } from '#harness';
+import type { NodeId, TimelineLabels, TraceEvent } from '#harness';
+import { isShown } from '../../../labs/harness/timeline/describe.ts';
 import { annotateTrace, type TimelineEvent } from '../../../labs/harness/timeline/history.ts';
 import type { ColorKey, LabView } from '../lab-view.ts';
 import type { RecordedRun } from '../run-document.ts';
-import { linkEvents, type EventLinks } from './event-links.ts';
+import { linkEvents, NONE, type EventLinks } from './event-links.ts';
 import { findMessageKinds } from './message-kinds.ts';
+import { placeStates, type PlacedStates } from './place-states.ts';
 import { findProof, type ProofMoment } from './proof.ts';
 
 /**
@@ -21,6 +23,10 @@ export type RunHistory = {
   /** Each event's color key. */
   readonly colors: readonly (ColorKey | undefined)[];
   readonly proof: readonly ProofMoment[];
+  /** For each event, the index of the state of memory that its turn led to, or NONE. */
+  readonly stateOf: readonly number[];
+  /** Each node's start events. */
+  readonly starts: ReadonlyMap<NodeId, readonly number[]>;
   /** The points where other runs diverge from this one. */
   readonly partings: readonly { readonly from: string; readonly moment: number }[];
 };
@@ -49,11 +55,39 @@ function findMoment(moments: readonly TimelineEvent[], event: TraceEvent | undef
   return exact < 0 ? moments.findIndex((moment) => moment.event.at >= (event?.at ?? 0)) : exact;
 }
 
-export function createRunHistory(
-  { events, partings = [] }: Pick<RecordedRun, 'events' | 'partings'>,
-  view: LabView,
-): RunHistory {
-  const { events: moments, nodes: running } = annotateTrace(events);
+/** Memoizes `isShown` for probes, where the result depends only on the probe's name. */
+export function memoizeIsShown(labels: TimelineLabels): (event: TraceEvent) => boolean {
+  const isDescribed = isShown(labels);
+  const probes = new Map<string, boolean>();
+  return (event) => {
+    if (event.type !== 'probe') return isDescribed(event);
+    const known = probes.get(event.name) ?? isDescribed(event);
+    probes.set(event.name, known);
+    return known;
+  };
+}
+
+/** Returns `stateOf` by moment. The moments are the events, except for those that were merged. */
+function alignStates(moments: readonly TimelineEvent[], placed: PlacedStates): number[] {
+  if (placed.stateOf.length === 0) return [];
+  let next = 0;
+  return moments.map(({ event }) => {
+    next = placed.events.indexOf(event, next) + 1;
+    return placed.stateOf[next - 1] ?? NONE;
+  });
+}
+
+function findStarts(moments: readonly TimelineEvent[]): Map<NodeId, number[]> {
+  const starts = new Map<NodeId, number[]>();
+  for (const [i, { event }] of moments.entries())
+    if (event.type === 'start') starts.set(event.node, [...(starts.get(event.node) ?? []), i]);
+  return starts;
+}
+
+export function createRunHistory(run: RecordedRun, view: LabView): RunHistory {
+  const { events, partings = [] } = run;
+  const placed = placeStates(run, memoizeIsShown(view.labels));
+  const { events: moments, nodes: running } = annotateTrace(placed.events);
   const nodes = findNodes(moments, running);
   const links = linkEvents(moments.map(({ event }) => event));
   const paint = view.createPainter();
@@ -65,6 +99,8 @@ export function createRunHistory(
     kinds: findMessageKinds(moments, links, view),
     colors: moments.map(({ event }) => paint(event)),
     proof: findProof(moments),
+    stateOf: alignStates(moments, placed),
+    starts: findStarts(moments),
     partings: partings.map(({ from, event }) => ({
       from,
       moment: findMoment(moments, events[event]),

@@ -15,7 +15,6 @@ test("the editor opens at an effect's innermost stack frame within the graded la
     events: new Set('e'),
     waitingNodes: [],
     earlier: [],
-    isBeforeRecording: false,
   };
   const findFirst = (lab: string) => listLineMarks(recording, row, lab)[0]?.file;
   expect(['lab3', 'lab4'].map(findFirst)).toEqual(FILES.slice(0, 2));

@@ -1,0 +1,170 @@
+/** Compares two copies of a node's memory or disk, and finds the lines that made them differ. */
+import type { MemoryRecording, MemoryState, Write } from '../../../protocol/memory.ts';
+import type { CodeLocation } from '../../../protocol/recording.ts';
+import { ValueTable, type Value } from '../../../protocol/value-table.ts';
+import { isUnknown, joinPath, pairChildren, type Pair } from './pair-children.ts';
+
+/** A variable, a field or an item that was added, removed or given a different value. */
+export type Change = Omit<Pair, 'name'> & {
+  readonly path: string;
+  /** The lines that wrote to it or, if none did, to the nearest variable that holds it. */
+  readonly lines: readonly CodeLocation[];
+};
+
+/** Two copies of a node's variables. `before` is missing at the node's first start. */
+export type Comparison = {
+  readonly before: Snapshot | undefined;
+  readonly after: Snapshot;
+  readonly writes: readonly Write[];
+};
+
+/** See `MemoryRoots`. A disk has no waiting calls. */
+export type Snapshot = { readonly lasting: Value; readonly waiting?: Value };
+
+/** If more of a list's items differ, the list counts as one change. */
+const MAX_ITEM_CHANGES = 4;
+
+/** Lists the items that only one side has, wherever the others have moved. */
+function findAddedAndRemoved(before: Value, after: Value): Pair[] {
+  const removed = [...before.children];
+  const added = [...after.children].filter(([, item]) => {
+    const index = removed.findIndex(([, old]) => old === item);
+    return index < 0 || removed.splice(index, 1).length === 0;
+  });
+  return [
+    ...removed.map(([name, item]) => ({ name, before: item, after: undefined })),
+    ...added.map(([name, item]) => ({ name, before: undefined, after: item })),
+  ];
+}
+
+/** Returns the parts to list for a changed value, or none if it should be listed as a whole. */
+function chooseParts(before: Value, after: Value): Pair[] {
+  if (before.kind !== after.kind || before.label !== after.label) return [];
+  const pairs = pairChildren(before, after);
+  if (after.kind === 'map' || after.kind === 'object') return pairs;
+  if (after.kind === 'set' && after.children.size <= MAX_ITEM_CHANGES) return [];
+
+  const isShortened = before.skipped + after.skipped > 0;
+  const moved = isShortened || pairs.length === 1 ? pairs : findAddedAndRemoved(before, after);
+  const parts = moved.length < pairs.length ? moved : pairs;
+  return parts.length <= MAX_ITEM_CHANGES ? parts : [];
+}
+
+function findLines(writes: readonly Write[], owner: Value, name?: string): CodeLocation[] {
+  const lines = writes
+    .filter(([id, key]) => id === owner.id && (key === null || key === (name ?? key)))
+    .map(([, , funcIndex, line]) => [`${funcIndex}:${line}`, { funcIndex, line }] as const);
+  return [...new Map(lines).values()];
+}
+
+function enterPart(parent: Change, pair: Pair, writes: readonly Write[]): Change {
+  const { name, before, after } = pair;
+  const owner = (after ? parent.after : parent.before) as Value;
+  const lines = parent.after ? findLines(writes, parent.after, name) : [];
+  const path = joinPath(parent.path, owner, name);
+  return { path, before, after, lines: lines.length > 0 ? lines : parent.lines };
+}
+
+/** Narrows a change down to the smallest parts that differ. */
+function splitChange(change: Change, writes: readonly Write[]): Change[] {
+  const { path, before, after } = change;
+  if (!before || !after) return [change];
+  const parts = chooseParts(before, after);
+  if (parts.length > 0 || path === '')
+    return parts.flatMap((pair) => splitChange(enterPart(change, pair, writes), writes));
+
+  const isSameObject = after.kind === 'object' && after.kind === before.kind;
+  // Only the order of the fields differs, or what could be recorded of them.
+  if (isSameObject && after.label === before.label && after.skipped === before.skipped) return [];
+  const lines = findLines(writes, after);
+  return [lines.length > 0 && change.lines.length === 0 ? { ...change, lines } : change];
+}
+
+/** Several calls may hold the same object, whose changes are listed only once. */
+function omitRepeats(lasting: readonly Change[], waiting: readonly Change[]): Change[] {
+  const identify = ({ path, before, after }: Change): string =>
+    `${/[^.]*$/.exec(path)?.[0]} ${before?.id} ${after?.id}`;
+  const seen = new Set(lasting.map(identify));
+  const isFirst = (change: Change): boolean =>
+    !seen.has(identify(change)) && Boolean(seen.add(identify(change)));
+  return [...lasting, ...waiting.filter(isFirst)];
+}
+
+const createRoot = (before: Value | undefined, after: Value | undefined): Change => ({
+  path: '',
+  before,
+  after,
+  lines: [],
+});
+
+/**
+ * Lists what differs. The variables of a waiting call count only if they exist on both sides,
+ * because nearly every event begins or ends a call.
+ */
+export function listChanges({ before, after, writes }: Comparison): Change[] {
+  if (!before) return [];
+  const lasting = splitChange(createRoot(before.lasting, after.lasting), writes);
+  const listSurvivors = (parent: Change): Change[] =>
+    pairChildren(parent.before, parent.after)
+      .filter((pair) => pair.before && pair.after && !isUnknown(pair.before))
+      .map((pair) => enterPart(parent, pair, writes));
+  const locals = listSurvivors(createRoot(before.waiting, after.waiting)).flatMap(listSurvivors);
+  return omitRepeats(
+    lasting,
+    locals.flatMap((local) => splitChange(local, writes)),
+  );
+}
+
+/** Lists the changes of the variables whose paths match, including their first and last values. */
+export function findChanges(
+  { before, after, writes }: Comparison,
+  isMatch: (path: string) => boolean,
+): Change[] {
+  const find = (change: Change): Change[] => {
+    if (change.before === change.after) return [];
+    if (isMatch(change.path)) return splitChange(change, writes);
+    return pairChildren(change.before, change.after).flatMap((pair) =>
+      find(enterPart(change, pair, writes)),
+    );
+  };
+  const lasting = find(createRoot(before?.lasting, after.lasting));
+  const waiting = find(createRoot(before?.waiting, after.waiting));
+  return waiting.length > 0 ? omitRepeats(lasting, waiting) : lasting;
+}
+
+/** Reads a recording's states, each with the one that its node had before. */
+export class MemoryReader {
+  readonly #table: ValueTable;
+  readonly #states: readonly MemoryState[];
+  readonly #previous: readonly (MemoryState | undefined)[];
+
+  constructor({ values, states }: MemoryRecording) {
+    this.#table = new ValueTable(values);
+    this.#states = states;
+    const latest = new Map<string, MemoryState>();
+    this.#previous = states.map((state) => {
+      const previous = latest.get(state.node);
+      latest.set(state.node, state);
+      return previous;
+    });
+  }
+
+  #read({ lasting, waiting }: MemoryState): Snapshot {
+    return { lasting: this.#table.read(lasting), waiting: this.#table.read(waiting) };
+  }
+
+  /** Whether a state is the first one after a crash, and the one before the crash is known. */
+  isRestart(index: number): boolean {
+    const previous = this.#previous[index];
+    return previous !== undefined && previous.life !== this.#states[index]?.life;
+  }
+
+  compare(index: number): Comparison | undefined {
+    const state = this.#states[index];
+    const previous = this.#previous[index];
+    if (!state) return undefined;
+    const after = this.#read(state);
+    const before = state.isBaseline ? after : previous && this.#read(previous);
+    return { before, after, writes: state.writes };
+  }
+}

@@ -1,0 +1,33 @@
+import type { Value } from '../../../protocol/value-table.ts';
+
+/** A preview gets no more entries once it has about this many characters. */
+const PREVIEW_LENGTH = 76;
+const MAX_LEAF_LENGTH = 100;
+
+/** Shortens a long text, such as a string's value, in the middle. */
+export function clipMiddle(text: string): string {
+  const half = MAX_LEAF_LENGTH / 2;
+  return text.length > MAX_LEAF_LENGTH ? `${text.slice(0, half)}…${text.slice(-half)}` : text;
+}
+
+export const countItems = (count: number): string => `${count} item${count === 1 ? '' : 's'}`;
+
+/** Formats a value for one line. It keeps an object's first fields, but a collection's end. */
+export function previewCopy(value: Value, room = PREVIEW_LENGTH): string {
+  const { kind, label, children, skipped } = value;
+  if (kind === 'leaf') return clipMiddle(label);
+
+  const parts: string[] = [];
+  for (const [name, child] of kind === 'object' ? children : [...children].toReversed()) {
+    const left = room - `${label} {${parts.join(', ')}}`.length;
+    if (left <= 0) break;
+    const key = { object: `${name}: `, map: `${name} => `, list: '', set: '' }[kind];
+    parts.push(key + previewCopy(child, left - key.length));
+  }
+  const rest = skipped + children.size - parts.length;
+  if (rest > 0 && kind === 'object') parts.push('…');
+  else if (rest > 0) parts.push(parts.length > 0 ? `… ${rest} earlier` : countItems(rest));
+
+  const text = (kind === 'object' ? parts : parts.toReversed()).join(', ');
+  return kind === 'list' ? `[${text}]` : `${label} {${text}}`.trimStart();
+}

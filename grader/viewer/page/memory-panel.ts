@@ -1,0 +1,125 @@
+/** The tab with the nodes' memory and disks, and what the selected event changed in them. */
+import type { NodeId, TimelineLabels } from '#harness';
+import { describeCoverage } from '../../engine/protocol/memory.ts';
+import { describeMoment } from '../run/describe-row.ts';
+import { lastMoment, listMoments, mainMoment, nodeOfRow } from '../run/navigation.ts';
+import type { ViewerState } from '../run/viewer-state.ts';
+import { ChangeList, type FollowVariable } from './change-list.ts';
+import { html, renderCode } from './dom.ts';
+import type { PanelMemory } from './panel-memory.ts';
+import { createRestartTable } from './restart-table.ts';
+import { STATE_TITLE, StatePanel } from './state-panel.ts';
+import { VariableHistory } from './variable-history.ts';
+
+const PART_OF_DISK = 'This page lacks earlier saves, so there may be other cells.';
+
+const createNote = (text: string): HTMLElement => html('p', { class: 'none' }, ...renderCode(text));
+
+export class MemoryPanel {
+  readonly element: HTMLElement;
+  readonly #viewerState: ViewerState;
+  readonly #labels: TimelineLabels;
+  readonly #follow: FollowVariable;
+  readonly #panels: PanelMemory;
+  readonly #history: VariableHistory;
+  readonly #changeList: ChangeList;
+  readonly #changes = html('div', { class: 'changed-by-event' });
+  readonly #states: StatePanel;
+
+  /** @param onChange called after this panel has changed `viewerState` */
+  constructor(
+    viewerState: ViewerState,
+    labels: TimelineLabels,
+    panels: PanelMemory,
+    onChange: () => void,
+  ) {
+    this.#viewerState = viewerState;
+    this.#labels = labels;
+    this.#panels = panels;
+    this.#follow = (query) => {
+      viewerState.followVariable(query);
+      onChange();
+      this.element.scrollTop = 0;
+    };
+    this.#history = new VariableHistory(viewerState, labels, onChange);
+    this.#changeList = new ChangeList(this.#follow, panels);
+    this.#states = new StatePanel({
+      legend: 'just changed. Select a name to follow it.',
+      onSelect: (node, path) => this.#follow(`${node} ${path}`),
+    });
+    this.element = html(
+      'section',
+      { class: 'memory', 'aria-label': STATE_TITLE },
+      this.#history.element,
+      this.#changes,
+      this.#states.element,
+    );
+  }
+
+  update(): void {
+    const { run, row, memory, followedChanges } = this.#viewerState;
+    const moments = listMoments(run, row);
+    const last = lastMoment(run, row);
+    const { nodes } = run;
+    this.#history.update();
+    this.#changes.replaceChildren(...this.#describeEvent());
+
+    if (followedChanges.length > 0) this.#states.followEvents();
+    const shown = {
+      nodes,
+      states: Object.fromEntries(nodes.map((node) => [node, memory.describe(node, moments)])),
+      down: nodes.filter((node) => run.moments[last]?.lanes.get(node) === 'down'),
+      explain: (node: NodeId) => this.#explain(node, last),
+      followed: followedChanges.map(({ path }) => path),
+    };
+    this.#states.show(shown, followedChanges[0]?.node ?? nodeOfRow(run, row));
+  }
+
+  #explain(node: NodeId, moment: number): Record<'memory' | 'disk', string | undefined> {
+    const { memory, run } = this.#viewerState;
+    if (!run.moments[moment]?.lanes.has(node))
+      return { memory: `The scenario plays ${node}, so it runs no program.`, disk: undefined };
+    const disk = memory.disks.isComplete(node) ? undefined : PART_OF_DISK;
+    if (!memory.isRecorded(moment)) return { memory: 'Not recorded.', disk };
+    return {
+      memory: memory.hasNoMemory(node, moment) ? `${node} hasn’t run yet.` : undefined,
+      disk,
+    };
+  }
+
+  /** Says why there is no memory at this time, and how to get it. */
+  #describeGap(at: number): string {
+    const {
+      memory: { memory },
+      recording,
+    } = this.#viewerState;
+    if (!recording) return 'Memory is recorded only when you run your own code in the simulator.';
+    if (!memory) return 'This program’s memory couldn’t be recorded within the limits.';
+    const from = Math.max(0, Math.floor(at) - 500);
+    return (
+      `Memory was recorded only ${describeCoverage(memory)}. To see it here, replay this run ` +
+      `with \`--open --from ${from} --to ${from + 1000}\`.`
+    );
+  }
+
+  #describeEvent(): HTMLElement[] {
+    const { run, row, memory, recording } = this.#viewerState;
+    const moments = listMoments(run, row);
+    const main = run.moments[mainMoment(run, row)];
+    if (!main) return [];
+    const restart = memory.findRestart(moments);
+    const changes = memory.listChanges(moments);
+    const isRecorded = memory.isRecorded(lastMoment(run, row));
+    const isStart = main.event.type === 'start';
+    const title = `At ${main.event.at.toFixed(3)} ms, ${describeMoment(main, this.#labels)}`;
+    return [
+      html('h3', { class: 'event', title }, title),
+      ...(isRecorded ? [] : [createNote(this.#describeGap(main.event.at))]),
+      ...(changes.length > 0 ? this.#changeList.create(changes, recording) : []),
+      ...(restart ? [createRestartTable(restart, this.#follow, this.#panels)] : []),
+      ...(isRecorded && changes.length === 0 && !isStart && main.event.type !== 'crash'
+        ? [createNote('No recorded variable changed.')]
+        : []),
+    ];
+  }
+}
