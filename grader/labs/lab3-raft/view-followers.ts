@@ -1,18 +1,15 @@
-/**
- * Tracks what a leader knows about its followers' logs. Programs store this however they like, so
- * it is inferred from their messages.
- */
+/** Tracks what a leader has sent to each follower, and what the follower has acknowledged. */
 import type { EventOf, NodeId } from '#harness';
 import type { Index, Term } from '../../../labs/lab3-raft/types.ts';
-import type { CardLine, Chip } from '../../viewer/lab-view.ts';
+import type { CardLine } from '../../viewer/lab-view.ts';
 import { parseReply, parseRequest } from './story/wire.ts';
 
 type Follower = {
-  /** The highest index that the follower has acknowledged. */
-  readonly matchIndex: Index;
-  /** The index of the next entry to send to this follower. */
-  readonly nextIndex: Index;
-  /** Pending requests that would advance `matchIndex`, each with the last index it covers. */
+  /** Where the leader's last request began, as in "from 5". */
+  readonly sent: string;
+  /** The highest index that the follower has acknowledged, in a reply that reached the leader. */
+  readonly acknowledged: Index;
+  /** Pending requests that go beyond that index, each with the last index that it covers. */
   readonly open: readonly (readonly [call: number, end: Index])[];
 };
 export type Followers = { readonly [node: NodeId]: Follower };
@@ -28,7 +25,7 @@ export function followRequest(followers: Followers, event: EventOf<'send'>): Fol
   const request = parseRequest(event.message);
   if (!request || request.method === 'RequestVote') return followers;
   const before = followers[event.to];
-  const { matchIndex = 0, open = [] } = before ?? {};
+  const { acknowledged = 0, open = [] } = before ?? {};
   const { lastIncludedIndex, prevLogIndex, entries } = {
     lastIncludedIndex: 0,
     prevLogIndex: 0,
@@ -37,11 +34,11 @@ export function followRequest(followers: Followers, event: EventOf<'send'>): Fol
   };
   const isSnapshot = request.method === 'InstallSnapshot';
   const end = isSnapshot ? lastIncludedIndex : prevLogIndex + entries.length;
-  const nextIndex = isSnapshot ? (before?.nextIndex ?? end) : prevLogIndex + 1;
-  if (before?.nextIndex === nextIndex && end <= matchIndex) return followers;
-  const isNews = end > matchIndex;
+  const sent = isSnapshot ? `snapshot ${end}` : `from ${prevLogIndex + 1}`;
+  const isNews = end > acknowledged;
+  if (before?.sent === sent && !isNews) return followers;
   const stillOpen = isNews ? [...open, [request.call, end] as const].slice(-MAX_OPEN) : open;
-  return { ...followers, [event.to]: { matchIndex, nextIndex, open: stillOpen } };
+  return { ...followers, [event.to]: { sent, acknowledged, open: stillOpen } };
 }
 
 /** Updates `followers` for a reply. Ignores replies whose term isn't the leader's `term`. */
@@ -55,18 +52,19 @@ export function followAnswer(
   if (!before || !answer || answer.reply.term !== term) return followers;
   if (answer.method === 'AppendEntries' && !answer.reply.success) return followers;
   const [, end = 0] = before.open.find(([call]) => call === answer.call) ?? [];
-  if (end <= before.matchIndex) return followers;
+  if (end <= before.acknowledged) return followers;
   const open = before.open.filter(([, other]) => other > end);
-  const nextIndex = Math.max(before.nextIndex, end + 1);
-  return { ...followers, [from]: { matchIndex: end, nextIndex, open } };
+  return { ...followers, [from]: { ...before, acknowledged: end, open } };
 }
 
 export function describeFollowers(followers: Followers): CardLine[] {
-  const chips = Object.entries(followers).map(([node, { matchIndex, nextIndex }]): Chip => ({
-    text: `${node} ${matchIndex}, ${nextIndex}`,
-    title:
-      `Inferred from messages: ${node} has acknowledged entries up to ${matchIndex} ` +
-      `(matchIndex), and the leader sends from entry ${nextIndex} (nextIndex).`,
-  }));
-  return chips.length > 0 ? [{ name: 'matchIndex, nextIndex (inferred)', chips }] : [];
+  const all = Object.entries(followers);
+  const sent = all.map(([node, follower]) => ({ text: `${node} ${follower.sent}` }));
+  const acknowledged = all.flatMap(([node, follower]) =>
+    follower.acknowledged > 0 ? { text: `${node} up to ${follower.acknowledged}` } : [],
+  );
+  return [
+    { name: 'last sent', chips: sent },
+    { name: 'acknowledged', chips: acknowledged },
+  ].filter(({ chips }) => chips.length > 0);
 }

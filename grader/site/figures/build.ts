@@ -40,12 +40,14 @@ const writeEngineScript = (
 ): string => `
   ${source}
   import { kit } from '#kit/${lab.id}';
+  import { view } from './${findView(lab.folder)}';
   import { findProgram } from './${PAGE}/lab-programs.ts';
   import { createEngine } from './grader/site/figures/run/create-engine.ts';
   import { addEngine } from './grader/site/figures/run/figure-engine.ts';
   const { plays = [], experiments = [] } = play;
   const facts = ${JSON.stringify({ id: lab.id, title: lab.title, completedSteps })};
-  addEngine('${lab.id}', createEngine({ ...facts, kit, plays, experiments, findProgram }));
+  const parts = { kit, plays, experiments, findProgram, createInspector: view.createInspector };
+  addEngine('${lab.id}', createEngine({ ...facts, ...parts }));
 `;
 
 /**

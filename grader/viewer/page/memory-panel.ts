@@ -113,7 +113,7 @@ export class MemoryPanel {
     const isStart = main.event.type === 'start';
     const title = `At ${main.event.at.toFixed(3)} ms, ${describeMoment(main, this.#labels)}`;
     return [
-      html('h3', { class: 'event', title }, title),
+      html('h3', { title }, title),
       ...(isRecorded ? [] : [createNote(this.#describeGap(main.event.at))]),
       ...(changes.length > 0 ? this.#changeList.create(changes, recording) : []),
       ...(restart ? [createRestartTable(restart, this.#follow, this.#panels)] : []),

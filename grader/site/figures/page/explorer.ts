@@ -16,6 +16,7 @@ import {
   type RunChanges,
 } from '../run/run-changes.ts';
 import { formatChange } from '../run/run-link.ts';
+import type { FigureRun } from '../run/run-play.ts';
 import type { Scene } from '../run/scene.ts';
 import { createLegend, Picture, type Offer, type PictureOffers } from './picture.ts';
 
@@ -49,6 +50,7 @@ export class Explorer {
   readonly #scenes: readonly HTMLButtonElement[];
   #shown: RunChanges = NO_CHANGES;
   #viewerState: ViewerState | undefined;
+  #shownRun: FigureRun | undefined;
   /** The index of the diagram row whose cluster state is currently drawn. */
   #row = -1;
 
@@ -108,8 +110,9 @@ export class Explorer {
     return String(Number(this.#shown.seed ?? 1) + 1 || 2);
   }
 
-  update(viewerState: ViewerState, changes: RunChanges): void {
+  update(viewerState: ViewerState, changes: RunChanges, shownRun: FigureRun): void {
     this.#shown = changes;
+    this.#shownRun = shownRun;
     this.#viewerState = viewerState;
     const { run, row } = viewerState;
     const moment = run.moments[mainMoment(run, row)];
@@ -126,9 +129,9 @@ export class Explorer {
 
   #draw(): void {
     const viewerState = this.#viewerState;
-    if (!viewerState || !this.element.open) return;
+    if (!viewerState || !this.#shownRun || !this.element.open) return;
     const { run, row } = viewerState;
-    const scene = readScene(viewerState, this.#view.labels, this.#shown.list);
+    const scene = readScene(viewerState, this.#view.labels, this.#shown.list, this.#shownRun);
     const at = (run.moments[mainMoment(run, row)]?.event.at ?? 0) + JUST_AFTER;
     this.#picture.show(scene, this.#offerChanges(scene, at), row > this.#row, this.#view.stages);
     this.#row = row;

@@ -181,7 +181,7 @@ export class PlayFigure {
     this.#code.textContent = `(${this.#shownRun.code})`;
     if (this.#question.isAnswered) this.#conclude();
     this.#explorer.element.hidden = !this.#question.isAnswered;
-    this.#explorer.update(this.#viewerState, this.#changes);
+    this.#explorer.update(this.#viewerState, this.#changes, this.#shownRun);
     this.#draw();
   }
 

@@ -2,7 +2,9 @@ import { describeMessage, type Millis, type TimelineLabels, type TraceEvent } fr
 import { lastMoment, mainMoment } from '../../../viewer/run/navigation.ts';
 import type { ViewerState } from '../../../viewer/run/viewer-state.ts';
 import { findFlights } from './flights.ts';
+import { addReading } from './node-readings.ts';
 import { listLinks, nameLink, type RunChange } from './run-changes.ts';
+import type { FigureRun } from './run-play.ts';
 import type { Scene } from './scene.ts';
 
 const CUTTING = new Set<string | undefined>(['isolate', 'halves', 'bridge', 'one-way', 'ring']);
@@ -29,6 +31,7 @@ export function readScene(
   { run, row, cards }: ViewerState,
   { describe = describeMessage }: TimelineLabels,
   changes: readonly RunChange[],
+  shownRun: Pick<FigureRun, 'events' | 'readings'>,
 ): Scene {
   const listEvents = (moments: typeof run.moments): TraceEvent[] =>
     moments.flatMap(({ event, outcomes }) => [event, ...outcomes]);
@@ -42,9 +45,10 @@ export function readScene(
     const color = run.colors[run.moments.findIndex(({ event }) => event === flight.send)];
     return { ...flight, text, detail: detail.join(' '), color };
   });
+  const place = shownRun.events.findIndex((event) => event === run.moments[last]?.event);
   return {
     nodes: run.nodes,
-    cards: cards.map(({ card }) => card),
+    cards: cards.map(({ card }) => addReading(card, shownRun.readings, place)),
     stopped: new Map(
       lanes.flatMap(([node, lane]) => (lane === 'down' || lane === 'paused' ? [[node, lane]] : [])),
     ),

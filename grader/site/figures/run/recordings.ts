@@ -11,13 +11,14 @@ export const recordingFile = (lab: string, play: string): string => `run-${lab}-
 
 /** Generates a script that stores the run in a global for `findRecording`. */
 export function writeRecording(lab: string, play: string, shownRun: FigureRun): string {
-  const { code, decisive, hidden, outcome } = shownRun;
+  const { code, decisive, hidden, outcome, readings } = shownRun;
   const { digest, violation } = outcome;
   const events = packValues(shownRun.events as unknown as readonly Plain[][]);
   const run = {
     code,
     decisive,
     hidden,
+    readings,
     outcome: { digest, ...(violation && { violation }) },
     events,
   };

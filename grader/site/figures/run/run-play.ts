@@ -3,13 +3,10 @@ import type { TraceEvent } from '#harness';
 import { runOnce } from '../../../engine/run/run.ts';
 import type { LabKit, NodeProgram, RunOutcome } from '../../../kit/lab-kit.ts';
 import { applyFocus } from '../../../kit/play-focus.ts';
-import {
-  chooseShownEvents,
-  providedProgramName,
-  type Experiment,
-  type Play,
-} from '../../../kit/plays.ts';
+import { providedProgramName, type Experiment, type Play } from '../../../kit/plays.ts';
 import type { Story } from '../../../kit/story.ts';
+import type { LabView } from '../../../viewer/lab-view.ts';
+import { NodeReader, type NodeReading } from './node-readings.ts';
 import { applyChanges, type RunChanges } from './run-changes.ts';
 
 /** Everything needed to simulate one lab's figures. */
@@ -17,6 +14,7 @@ export type FigureLab = {
   readonly id: string;
   readonly title: string;
   readonly kit: LabKit;
+  readonly createInspector?: LabView['createInspector'];
   readonly plays: readonly Play[];
   readonly experiments: readonly Experiment[];
   /**
@@ -35,6 +33,8 @@ export type FigureRun = {
   readonly decisive: number;
   /** The indexes of background events, which are hidden by default. */
   readonly hidden: readonly number[];
+  /** What the nodes held, by their own account. */
+  readonly readings: readonly NodeReading[];
   /** A label for the program that ran, such as "your code". */
   readonly code: string;
 };
@@ -47,8 +47,14 @@ async function runOn(
   play: Play,
   changes: RunChanges,
   program: NodeProgram,
+  reader?: NodeReader,
 ): Promise<Omit<FigureRun, 'code'>> {
-  const all: TraceEvent[] = [];
+  const events: TraceEvent[] = [];
+  const observe = (event: TraceEvent): void => {
+    if (play.isOfLaterStep?.(event)) return;
+    events.push(event);
+    reader?.observe(event);
+  };
   const scenario = {
     ...play.scenario,
     limits: { ...play.scenario.limits, events: MAX_EVENTS },
@@ -62,17 +68,32 @@ async function runOn(
   const outcome = await runOnce({
     kit: lab.kit,
     scenario,
-    program,
+    program: reader?.watch(program) ?? program,
     seed: changes.seed ?? play.id,
-    observers: [(event) => void all.push(event)],
+    observers: [observe],
+    ...(reader && { watchdog: reader.hooks }),
   });
-  const events = chooseShownEvents(play, all);
   const decisive = events.findIndex((event) => play.isDecisive(event));
   // Text output can omit deliveries, but the diagram needs them to draw its arrows.
   const hide = play.focus?.hide?.filter((one) => one !== 'deliver') ?? [];
   const shown = new Set(applyFocus(play.focus && { ...play.focus, hide }, events, decisive));
   const hidden = events.flatMap((event, i) => (shown.has(event) ? [] : [i]));
-  return { events, outcome, decisive, hidden };
+  return { events, outcome, decisive, hidden, readings: reader?.readings ?? [] };
+}
+
+/** Runs a play, and repeats it to ask the nodes what they hold, unless asking changes the run. */
+async function runAndInspect(
+  lab: FigureLab,
+  play: Play,
+  changes: RunChanges,
+  program: NodeProgram,
+): Promise<Omit<FigureRun, 'code'>> {
+  const run = await runOn(lab, play, changes, program);
+  if (!lab.createInspector) return run;
+  const again = await runOn(lab, play, changes, program, new NodeReader(lab.createInspector()));
+  const isSame =
+    again.outcome.digest === run.outcome.digest && again.events.length === run.events.length;
+  return isSame ? again : run;
 }
 
 const ownProgram = (lab: FigureLab, { scenario }: Play): NodeProgram | undefined =>
@@ -95,12 +116,15 @@ export async function runPlay(lab: FigureLab, play: Play, changes: RunChanges): 
   const own = ownProgram(lab, play);
   const isAboutAnother = play.program !== undefined || play.misreading !== undefined;
   if (own && !isAboutAnother && lab.completedSteps.includes(play.scenario.steps[0])) {
-    const ownRun = await runOn(lab, play, changes, own);
+    const ownRun = await runAndInspect(lab, play, changes, own);
     if (ownRun.decisive >= 0) return { ...ownRun, code: 'your code' };
   }
   const program = findCourseProgram(lab, play);
   if (!program) throw new Error(`there is no program for ${play.id}`);
   const code = play.misreading ? 'reference code with one bug' : (play.program ?? 'reference code');
   const isProvided = lab.findProgram(providedProgramName(play)) !== undefined;
-  return { ...(await runOn(lab, play, changes, program)), code: isProvided ? code : 'your code' };
+  return {
+    ...(await runAndInspect(lab, play, changes, program)),
+    code: isProvided ? code : 'your code',
+  };
 }

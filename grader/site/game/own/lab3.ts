@@ -46,7 +46,7 @@ class RaftLab implements BoardLab {
   }
 
   follow(event: TraceEvent): string[] {
-    const wasLeader = 'node' in event && this.#servers.cluster[event.node]?.role === 'leader';
+    const wasLeader = 'node' in event && this.#servers.findRole(event.node) === 'leader';
     const told = this.#servers.follow(event);
     if (event.type === 'start' && event.life > 1) this.#hasRestarted = true;
     if (event.type === 'send') this.#followSend(event, wasLeader);
@@ -60,7 +60,7 @@ class RaftLab implements BoardLab {
     if (event.type !== 'probe' || event.name !== 'apply') return told;
     const { index, command } = event.data as { index: number; command: Plain };
     if (command === null) return [];
-    const term = this.#servers.cluster[event.node]?.term ?? 0;
+    const term = this.#servers.findTerm(event.node);
     if (!this.#applied.has(index)) this.#applied.set(index, { command, term });
     return [`${event.node} applies ${shorten(command)}.`];
   }
@@ -97,10 +97,13 @@ class RaftLab implements BoardLab {
       ({ command, term }) => `${shorten(command)} t${term}`,
       MAX_ENTRIES,
     );
-    const { role, term, lastApplied = 0 } = this.#servers.cluster[node] ?? {};
+    const { lastApplied = 0 } = this.#servers.cluster[node] ?? {};
     const { lastIndex, lastTerm } = this.#servers.readLog(node);
     // A leader may leave a new entry for its next heartbeat.
-    const hasTimer = role === 'leader' && lastTerm === term && lastApplied < lastIndex;
+    const hasTimer =
+      card.isInCharge === true &&
+      lastTerm === this.#servers.findTerm(node) &&
+      lastApplied < lastIndex;
     return { ...card, hasTimer, lines: [this.#servers.describeVote(node), ...card.lines] };
   }
 
@@ -129,7 +132,7 @@ class RaftLab implements BoardLab {
   }
 
   isCandidate(node: NodeId): boolean {
-    return this.#servers.cluster[node]?.role === 'candidate';
+    return this.#servers.findRole(node) === 'candidate';
   }
 
   findNeededStep(rule: string): string {

@@ -77,7 +77,7 @@ class KvLab implements BoardLab {
   #findStepFor(event: TraceEvent & { readonly node: NodeId }): string {
     if (event.type === 'probe' && event.name === 'restore') return 'C2';
     if (event.type === 'crash' && event.node === CLIENT) return 'B2';
-    if (event.type === 'crash' || (this.#servers.cluster[event.node]?.term ?? 0) > 1) {
+    if (event.type === 'crash' || this.#servers.findTerm(event.node) > 1) {
       if (this.#neededStep < 'A3') return 'A3';
     }
     const request = event.type === 'deliver' ? parseClientRequest(event.message) : undefined;
@@ -92,17 +92,17 @@ class KvLab implements BoardLab {
 
   /** Elects the first leader, and then has leaders send heartbeats until their followers agree. */
   #findTimer(canTalk: (a: NodeId, b: NodeId) => boolean): NodeId | undefined {
-    const { cluster } = this.#servers;
-    if (SERVERS.every((node) => !cluster[node]?.term)) return SERVERS[0];
+    const servers = this.#servers;
+    const findApplied = (node: NodeId): number => servers.cluster[node]?.lastApplied ?? 0;
+    if (SERVERS.every((node) => servers.findTerm(node) === 0)) return SERVERS[0];
     return SERVERS.find((node) => {
-      const leader = cluster[node];
-      if (leader?.role !== 'leader') return false;
-      const { lastIndex, lastTerm } = this.#servers.readLog(node);
-      const goal = lastTerm === leader.term ? lastIndex : leader.lastApplied;
-      return SERVERS.filter((peer) => peer !== node && canTalk(node, peer)).some((peer) => {
-        const { term, lastApplied = 0 } = cluster[peer] ?? {};
-        return term !== leader.term || lastApplied < goal;
-      });
+      if (servers.findRole(node) !== 'leader') return false;
+      const term = servers.findTerm(node);
+      const { lastIndex, lastTerm } = servers.readLog(node);
+      const goal = lastTerm === term ? lastIndex : findApplied(node);
+      return SERVERS.filter((peer) => peer !== node && canTalk(node, peer)).some(
+        (peer) => servers.findTerm(peer) !== term || findApplied(peer) < goal,
+      );
     });
   }
 

@@ -2,7 +2,13 @@
 import type { EventOf, NodeId, TraceEvent } from '#harness';
 import type { Entry, LogCell } from '../../../../labs/lab3-raft/types.ts';
 import { parseReply, parseRequest } from '../../../labs/lab3-raft/story/wire.ts';
-import { describeServer, followCluster, type Cluster } from '../../../labs/lab3-raft/view.ts';
+import {
+  describeServer,
+  findLatestRole,
+  findLatestTerm,
+  followCluster,
+  type Cluster,
+} from '../../../labs/lab3-raft/view.ts';
 import type { CardLine, StateCard } from '../../../viewer/lab-view.ts';
 
 const EMPTY_LOG: LogCell = { lastIncludedIndex: 0, lastIncludedTerm: 0, entries: [] };
@@ -12,32 +18,42 @@ export class RaftServers {
   /** The last vote that each running server has sent or counted, whether or not it saved it. */
   readonly #votes = new Map<NodeId, { readonly term: number; readonly to: NodeId }>();
 
-  /** Returns a sentence if a server's role has changed. */
+  /** The latest term that a server has saved or sent. */
+  findTerm(node: NodeId): number {
+    const server = this.cluster[node];
+    return server ? findLatestTerm(server) : 0;
+  }
+
+  /** The role in which a server has acted in that term, if any. */
+  findRole(node: NodeId): ReturnType<typeof findLatestRole> {
+    const server = this.cluster[node];
+    return server && findLatestRole(server);
+  }
+
+  /** Returns a sentence if a server has taken on a role, or a leader has left its term. */
   follow(event: TraceEvent): string[] {
     if (!('node' in event)) return [];
     const { node } = event;
-    const before = this.cluster[node];
+    const before = { role: this.findRole(node), term: this.findTerm(node) };
     this.cluster = followCluster(this.cluster, event);
     if (event.type === 'crash') this.#votes.delete(node);
     if (event.type === 'send') this.#followSend(event);
-    const { role, term } = this.cluster[node] ?? {};
-    if (event.type === 'start' || (role === before?.role && term === before?.term)) return [];
+    const role = this.findRole(node);
+    const term = this.findTerm(node);
+    if (event.type === 'crash' || (role === before.role && term === before.term)) return [];
     if (role === 'leader') return [`${node} leads term ${term}.`];
     if (role === 'candidate') return [`${node} starts an election in term ${term}.`];
-    return before?.role === 'leader' ? [`${node} steps down.`] : [];
+    const hasMoved = before.role === 'leader' && term > before.term;
+    return hasMoved ? [`${node}, which led term ${before.term}, adopts term ${term}.`] : [];
   }
 
   #followSend({ node, to, message }: EventOf<'send'>): void {
     const request = parseRequest(message);
     const reply = parseReply(message);
-    const server = this.cluster[node];
     if (request?.method === 'RequestVote')
       this.#votes.set(node, { term: request.args.term, to: node });
     if (reply?.method === 'RequestVote' && reply.reply.voteGranted)
       this.#votes.set(node, { term: reply.reply.term, to });
-    // A candidate that accepts another server's entries has lost its election.
-    if (reply?.method === 'AppendEntries' && reply.reply.success && server?.role === 'candidate')
-      this.cluster = { ...this.cluster, [node]: { ...server, role: 'follower' } };
   }
 
   /** The log on a server's disk, and the index and term of its last entry. */
@@ -48,7 +64,8 @@ export class RaftServers {
   }
 
   describeVote(node: NodeId): CardLine {
-    const { term = 0, disk = {} } = this.cluster[node] ?? {};
+    const { disk = {} } = this.cluster[node] ?? {};
+    const term = this.findTerm(node);
     const saved = disk['currentTerm'] === term ? disk['votedFor'] : undefined;
     const vote = this.#votes.get(node);
     const to = vote?.term === term ? vote.to : saved;
@@ -72,6 +89,8 @@ export class RaftServers {
     }));
     const all = card.lines[0]?.chips ?? [];
     const chips = all.length > maxEntries ? [{ text: '…' }, ...all.slice(-maxEntries)] : all;
-    return { ...card, summary: server.role, lines: [{ name: 'log on disk', chips }] };
+    const term = this.findTerm(node);
+    const badge = { text: `term ${term}`, color: term };
+    return { ...card, badge, lines: [{ name: 'log on disk', chips }] };
   }
 }
