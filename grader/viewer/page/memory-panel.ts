@@ -1,10 +1,10 @@
 /** The tab with the nodes' memory and disks, and what the selected event changed in them. */
-import type { NodeId, TimelineLabels } from '#harness';
+import type { NodeId, TimelineLabels, TraceEvent } from '#harness';
 import { describeCoverage } from '../../engine/protocol/memory.ts';
 import { describeMoment } from '../run/describe-row.ts';
 import { lastMoment, listMoments, mainMoment, nodeOfRow } from '../run/navigation.ts';
 import type { ViewerState } from '../run/viewer-state.ts';
-import { ChangeList, type FollowVariable } from './change-list.ts';
+import { createChangeList, type FollowVariable } from './change-list.ts';
 import { html, renderCode } from './dom.ts';
 import type { PanelMemory } from './panel-memory.ts';
 import { createRestartTable } from './restart-table.ts';
@@ -12,6 +12,11 @@ import { STATE_TITLE, StatePanel } from './state-panel.ts';
 import { VariableHistory } from './variable-history.ts';
 
 const PART_OF_DISK = 'This page lacks earlier saves, so there may be other cells.';
+
+const NO_CHANGES: Partial<Record<TraceEvent['type'], string>> = {
+  start: 'The variables below have their first values.',
+  crash: 'The crash erases the node’s memory. Go back one event to see it.',
+};
 
 const createNote = (text: string): HTMLElement => html('p', { class: 'none' }, ...renderCode(text));
 
@@ -22,7 +27,6 @@ export class MemoryPanel {
   readonly #follow: FollowVariable;
   readonly #panels: PanelMemory;
   readonly #history: VariableHistory;
-  readonly #changeList: ChangeList;
   readonly #changes = html('div', { class: 'changed-by-event' });
   readonly #states: StatePanel;
 
@@ -42,7 +46,6 @@ export class MemoryPanel {
       this.element.scrollTop = 0;
     };
     this.#history = new VariableHistory(viewerState, labels, onChange);
-    this.#changeList = new ChangeList(this.#follow, panels);
     this.#states = new StatePanel({
       legend: 'just changed. Select a name to follow it.',
       onSelect: (node, path) => this.#follow(`${node} ${path}`),
@@ -110,16 +113,14 @@ export class MemoryPanel {
     const restart = memory.findRestart(moments);
     const changes = memory.listChanges(moments);
     const isRecorded = memory.isRecorded(lastMoment(run, row));
-    const isStart = main.event.type === 'start';
     const title = `At ${main.event.at.toFixed(3)} ms, ${describeMoment(main, this.#labels)}`;
-    return [
-      html('h3', { title }, title),
-      ...(isRecorded ? [] : [createNote(this.#describeGap(main.event.at))]),
-      ...(changes.length > 0 ? this.#changeList.create(changes, recording) : []),
-      ...(restart ? [createRestartTable(restart, this.#follow, this.#panels)] : []),
-      ...(isRecorded && changes.length === 0 && !isStart && main.event.type !== 'crash'
-        ? [createNote('No recorded variable changed.')]
-        : []),
-    ];
+    const heading = html('h3', { title }, title);
+    const gap = isRecorded ? '' : createNote(this.#describeGap(main.event.at));
+    if (restart) return [heading, createRestartTable(restart, this.#follow, this.#panels)];
+
+    const none = NO_CHANGES[main.event.type] ?? 'No recorded variable changed.';
+    const list = changes.length > 0 && createChangeList(changes, recording, this.#follow);
+    const attributes = { class: 'box', role: 'group', 'aria-label': 'Changes', tabindex: 0 };
+    return [heading, html('div', attributes, gap, list || (isRecorded ? createNote(none) : ''))];
   }
 }

@@ -14,6 +14,8 @@ export function previewBoth(before: Value, after: Value): readonly [string, stri
   const [old, text] = [before.label, after.label];
   let common = 0;
   while (common < old.length && old[common] === text[common]) common++;
+  const isNumber = after.kind === 'leaf' && !Number.isNaN(Number(text));
+  if (isNumber && previewCopy(before) === previewCopy(after)) return [old, text];
   if (!old.startsWith('"') || common < 2 * CONTEXT_LENGTH)
     return [previewCopy(before, ROOM), previewCopy(after, ROOM)];
   const shorten = (label: string): string =>

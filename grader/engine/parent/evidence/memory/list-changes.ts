@@ -46,7 +46,11 @@ function chooseParts(before: Value, after: Value): Pair[] {
 
   const isShortened = before.skipped + after.skipped > 0;
   const moved = isShortened || pairs.length === 1 ? pairs : findAddedAndRemoved(before, after);
-  const parts = moved.length < pairs.length ? moved : pairs;
+  // Comparing the fields of two different items that have swapped places would only mislead.
+  const hasMovedObjects =
+    moved.length < pairs.length + pairs.filter((pair) => pair.before && pair.after).length &&
+    pairs.every((pair) => pair.after?.kind !== 'leaf');
+  const parts = moved.length < pairs.length || (moved !== pairs && hasMovedObjects) ? moved : pairs;
   return parts.length <= MAX_ITEM_CHANGES ? parts : [];
 }
 

@@ -3,6 +3,8 @@ import type { Value } from '../../../protocol/value-table.ts';
 /** A preview gets no more entries once it has about this many characters. */
 const PREVIEW_LENGTH = 76;
 const MAX_LEAF_LENGTH = 100;
+/** Matches a number such as a random timeout. */
+const LONG_FRACTION = /^(-?[1-9]\d*\.\d{3})\d{2,}$/;
 
 /** Shortens a long text, such as a string's value, in the middle. */
 export function clipMiddle(text: string): string {
@@ -10,12 +12,12 @@ export function clipMiddle(text: string): string {
   return text.length > MAX_LEAF_LENGTH ? `${text.slice(0, half)}…${text.slice(-half)}` : text;
 }
 
-export const countItems = (count: number): string => `${count} item${count === 1 ? '' : 's'}`;
+const countItems = (count: number): string => `${count} item${count === 1 ? '' : 's'}`;
 
 /** Formats a value for one line. It keeps an object's first fields, but a collection's end. */
 export function previewCopy(value: Value, room = PREVIEW_LENGTH): string {
   const { kind, label, children, skipped } = value;
-  if (kind === 'leaf') return clipMiddle(label);
+  if (kind === 'leaf') return clipMiddle(label.replace(LONG_FRACTION, '$1…'));
 
   const parts: string[] = [];
   for (const [name, child] of kind === 'object' ? children : [...children].toReversed()) {
