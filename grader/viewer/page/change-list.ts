@@ -48,14 +48,16 @@ export function createChangeList(
   recording: Recording | undefined,
   follow: FollowVariable,
 ): HTMLElement {
-  const items = changes.slice(0, MAX_CHANGES).map((change) =>
-    html(
-      'li',
-      {},
-      html('span', {}, createPath(change.node, change.path, follow), ': ', createValues(change)),
-      ...createChangingLines(recording, change),
-    ),
-  );
+  const items = changes
+    .slice(0, MAX_CHANGES)
+    .map((change) =>
+      html(
+        'li',
+        {},
+        html('span', {}, createPath(change.node, change.path, follow), ': ', createValues(change)),
+        ...createChangingLines(recording, change),
+      ),
+    );
   const more = changes.length - items.length;
   const rest = more > 0 ? html('li', {}, `… and ${more} more, which are marked below`) : '';
   return html('ul', { class: 'changes' }, ...items, rest);

@@ -71,8 +71,9 @@ export function createChangeTest(source: object, children: readonly Stored[]): S
   if (!isPlain(source)) return undefined;
 
   // Messages and the values on disk are frozen. Freezing doesn't protect a map's entries.
+  // A function that has no fields by now is taken to be only code.
   const isFixed = Object.isFrozen(source) && !(source instanceof Map || source instanceof Set);
-  if (isFixed && tests.length === 0) return ALWAYS;
+  if ((isFixed || typeof source === 'function') && tests.length === 0) return ALWAYS;
   const items = listItems(source);
   return () => hasItems(source, items) && tests.every((test) => test());
 }
