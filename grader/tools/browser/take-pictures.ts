@@ -56,6 +56,8 @@ async function takeRunPictures(browser: Browser, folder: string): Promise<void> 
     const page = await browser.newPage({ colorScheme, viewport: { width: 1280, height: 780 } });
     await page.goto(pathToFileURL(file).href);
     await page.waitForSelector('[data-ready]');
+    await page.click('.memory-tab');
+    await page.click('.changes button:has-text("commitIndex")');
     savePicture(`run-${colorScheme}`, await page.screenshot());
   }
 }

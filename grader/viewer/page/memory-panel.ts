@@ -100,8 +100,8 @@ export class MemoryPanel {
     if (!memory) return 'This program’s memory couldn’t be recorded within the limits.';
     const from = Math.max(0, Math.floor(at) - 500);
     return (
-      `Memory was recorded only ${describeCoverage(memory)}. To see it here, replay this run ` +
-      `with \`--open --from ${from} --to ${from + 1000}\`.`
+      `Memory was recorded only ${describeCoverage(memory)}. For this part, replay the run in ` +
+      `a terminal with \`--open --from ${from} --to ${from + 1000}\`.`
     );
   }
 

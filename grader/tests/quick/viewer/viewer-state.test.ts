@@ -29,6 +29,28 @@ function wordsOf({ run, row }: ViewerState): string {
     : 'quiet';
 }
 
+function search(viewerState: ViewerState, query: string, direction: 1 | -1) {
+  viewerState.search(query);
+  viewerState.moveToMatch(direction);
+  return viewerState.found?.rows;
+}
+
+test('a row gives each message its own recipients', () => {
+  const run = new RecordedTrace().start('a').start('b').start('c').start('d').at(10);
+  for (const [to, method] of Object.entries({ b: 'Ask', c: 'Tell', d: 'Ask' }))
+    run.send('a', to, { method });
+  expect(wordsOf(new ViewerState([recordRun(run)], countingView))).toBe('Ask → b d; Tell → c');
+});
+
+test('a search counts the matches that the filter hides', () => {
+  const viewerState = new ViewerState([recordRun(recordExchange())], countingView);
+  viewerState.setFilter({ ...viewerState.filter, hiddenNodes: new Set(['s']) });
+  viewerState.search('saved');
+  expect(viewerState.found).toMatchObject({ rows: [], hiddenCount: 1 });
+  viewerState.search('knows');
+  expect(viewerState.found).toMatchObject({ rows: { length: 1 }, hiddenCount: 0 });
+});
+
 test('navigates by row, within a node, and to the other end of a message', () => {
   const viewerState = new ViewerState([recordRun(recordExchange())], countingView);
   expect(wordsOf(viewerState)).toBe('knows');
@@ -52,7 +74,7 @@ test('a node that never started gets a card but no column', () => {
 
 test('the same event stays selected when others are filtered out', () => {
   const viewerState = new ViewerState([recordRun(recordExchange())], countingView);
-  viewerState.search('saved', 1);
+  search(viewerState, 'saved', 1);
   const { row } = viewerState;
   viewerState.setFilter({ ...viewerState.filter, hiddenKinds: new Set(['Ask']) });
   expect(wordsOf(viewerState)).toBe('saved asked 1');
@@ -67,7 +89,7 @@ test('a comparison opens at the same event, or at the divergence if that is earl
   const main = { ...recordRun(one), partings: [{ from: 'Reference', event: 7 }] };
   const reference = { ...recordRun(other, 'Reference'), isComparison: true as const };
   const viewerState = new ViewerState([main, reference], countingView);
-  viewerState.search('ask', -1);
+  search(viewerState, 'ask', -1);
   viewerState.showComparison();
   expect([viewerState.runIndex, wordsOf(viewerState)]).toEqual([1, 'saved asked 1']);
   viewerState.showComparison();
@@ -158,9 +180,9 @@ test("search finds each row's label, and the row that says where another run dif
   for (const [place, row] of viewerState.run.rows.entries()) {
     if (isQuiet(row)) continue;
     const { words } = describeRow(viewerState.run, row, countingView.labels);
-    expect(viewerState.search(words, 1)).toContain(place);
+    expect(search(viewerState, words, 1)).toContain(place);
   }
-  viewerState.search('Reference differs', 1);
+  search(viewerState, 'Reference differs', 1);
   expect(viewerState.run.rows[viewerState.row - 1]).toMatchObject({ differs: 'Reference' });
 });
 

@@ -52,10 +52,10 @@ describe('in the Lab 3 view', () => {
   const place = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 1 };
   const args = { term: 1, leaderId: 'n1', entries, ...place };
 
-  test('entries are shown as they are saved, committed and applied', async () => {
+  test('entries are shown as they are saved and applied', async () => {
     const view = await loadView('lab3-raft');
     const run = new RecordedTrace().start('n1').start('n2');
-    const readLog = () => (readCards(view, run)[1] as { log?: string }).log;
+    const readLog = () => readCards(view, run)[1]['saved log'];
     run.deliver(run.send('n1', 'n2', { ...call, args }));
     const { delivery = 0 } = run.events.at(-1) as { delivery?: number };
     const save = { node: 'n2', life: 1, save: 1, cells: { log } };
@@ -65,28 +65,29 @@ describe('in the Lab 3 view', () => {
     expect(readLog()).toBe('x1: kept, x2: kept');
     const reply = { term: 1, success: true };
     run.send('n2', 'n1', { ...call, kind: 'rpc-reply', delivery, reply });
-    expect(readLog()).toBe('x1: agreed, x2: kept');
+    // Only the follower knows whether it has advanced its commit index.
+    expect(readLog()).toBe('x1: kept, x2: kept');
     run.probe('n2', 'apply', { index: 1, command: 'x1' });
     expect(readLog()).toBe('x1: done, x2: kept');
   });
 
-  test("a leader's matchIndex reflects the follower's acknowledgments in this term", async () => {
+  test("a leader's card has what it sent, and what was acknowledged in this term", async () => {
     const view = await loadView('lab3-raft');
     const run = new RecordedTrace().start('n1').save('n1', { currentTerm: 1, votedFor: 'n1' });
-    const name = 'matchIndex, nextIndex (inferred)';
-    const readFollowers = () => (readCards(view, run)[0] as Card)[name];
+    const readFollowers = () =>
+      ['last sent', 'acknowledged'].map((name) => readCards(view, run)[0][name]);
     const answer = (number: number, reply: Plain): void => {
       run.deliver(run.send('n2', 'n1', { ...call, kind: 'rpc-reply', call: number, reply }));
     };
     run.send('n1', 'n2', { ...call, args });
     run.send('n1', 'n2', { ...call, call: 2, args: { ...args, prevLogIndex: 2, entries: [] } });
-    expect(readFollowers()).toBe('n2 0, 3: kept');
+    expect(readFollowers()).toEqual(['n2 from 3: kept', undefined]);
     answer(2, { term: 1, success: false });
-    expect(readFollowers()).toBe('n2 0, 3: kept');
+    expect(readFollowers()).toEqual(['n2 from 3: kept', undefined]);
     answer(1, { term: 1, success: true });
-    expect(readFollowers()).toBe('n2 2, 3: kept');
+    expect(readFollowers()).toEqual(['n2 from 3: kept', 'n2 up to 2: kept']);
     run.emit({ type: 'crash', node: 'n1', life: 1 });
-    expect(readFollowers()).toBeUndefined();
+    expect(readFollowers()).toEqual([undefined, undefined]);
   });
 
   test("a PreVote's proposed term doesn't become the server's term", async () => {
@@ -94,26 +95,29 @@ describe('in the Lab 3 view', () => {
     const preVote = { ...call, method: 'PreVote' };
     run.send('n1', 'n2', { ...preVote, args: { term: 2 } });
     run.send('n1', 'n2', { ...preVote, kind: 'rpc-reply', reply: { term: 2, voteGranted: true } });
-    expect(readCards(await loadView('lab3-raft'), run)[0]).toMatchObject({ badge: 'term 1' });
+    expect(readCards(await loadView('lab3-raft'), run)[0]).toMatchObject({ badge: 'saved term 1' });
   });
 
-  test('a server leads from its first heartbeat until it learns of a newer term', async () => {
+  test('a card says what a server did, and not what role it should have now', async () => {
     const view = await loadView('lab3-raft');
     const run = new RecordedTrace().start('n1').save('n1', { currentTerm: 1, votedFor: 'n1' });
     run.send('n1', 'n2', { ...call, args });
     expect(readCards(view, run)[0]).toMatchObject({
-      summary: 'leader, voted for n1',
-      badge: 'term 1',
+      summary: 'led term 1',
+      badge: 'saved term 1',
+      'saved vote': 'n1: kept',
     });
     run.save('n1', { currentTerm: 2, votedFor: null });
-    expect(readCards(view, run)[0]).toMatchObject({ summary: 'follower', badge: 'term 2' });
+    expect(readCards(view, run)[0]).toMatchObject({ summary: 'led term 1', badge: 'saved term 2' });
+    run.send('n1', 'n2', { ...call, args: { ...args, term: 2 } });
+    expect(readCards(view, run)[0]).toMatchObject({ summary: 'led term 2' });
   });
 });
 
 test('the Lab 4 view knows a client in an excerpt that lacks its start', async () => {
   const run = new RecordedTrace().start('c1').start('n1');
   const cards = readCards(await loadView('lab4-kv'), run);
-  expect(cards.map(({ summary }) => summary)).toEqual(['client', 'follower']);
+  expect(cards.map(({ summary }) => summary)).toEqual(['client', '']);
 });
 
 test('the default view shows the contents of each disk', async () => {
@@ -137,6 +141,7 @@ test("the Lab 7 view shows each server's most recently saved cells", async () =>
 
 test("the Lab 1 view shows the bank's disk and each client's calls", async () => {
   const run = new RecordedTrace().start('bank').start('c1');
+  expect(readCards(await loadView('lab1-rpc'), run)[0].summary).toBe('');
   const asked = { node: 'c1', life: 1, call: 1, method: 'call' };
   const args = [0, 'bank', 'deposit', { memo: 'm1', account: 'bob', amount: 3 }, {}];
   run.emit({ type: 'invoke', ...asked, args });
@@ -154,83 +159,29 @@ test('the Lab 2 view shows a file as complete once it has no writers', async () 
   const output = { name: 'out-0', text: 'a 1', by: 'w1', how: 'write', from: null };
   run.probe('files', 'output', { ...output, writers: ['w1'] });
   const view = await loadView('lab2-mapreduce');
-  const job = { title: 'job', summary: '1 of 1 files mapped', input: 'file-0: done' };
+  const job = { title: 'job', summary: '1 of 1 files mapped at least once', input: 'file-0: done' };
   expect(readCards(view, run)[0]).toEqual({ ...job, output: 'out-0: begun' });
   run.probe('files', 'output', { ...output, writers: [] });
   expect(readCards(view, run)[0]).toEqual({ ...job, output: 'out-0: done' });
 });
 
-test('the Lab 4 view derives the store from the log, applying each request once', async () => {
-  const run = new RecordedTrace().start('n1').save('n1', { currentTerm: 1, votedFor: 'n1' });
-  const operation = { op: 'append', key: 'x', value: 'v1.' };
-  const command = { operation, session: { clientId: 'c1', sequenceNum: 1 } };
-  for (const index of [1, 2]) run.probe('n1', 'apply', { index, command });
-  expect(readCards(await loadView('lab4-kv'), run)[0]).toMatchObject({
-    data: 'x = v1: kept',
-    sessions: 'c1 #1: kept',
-  });
-});
-
-test('the Lab 5 view tracks a shard as it is awaited, served, frozen and deleted', async () => {
+test('the Lab 5 view shows the latest migration step that each group has confirmed', async () => {
   const view = await loadView('lab5-sharding');
   const run = new RecordedTrace().start('g1');
   expect(readCards(view, run)).toEqual([{ title: 'g1', summary: '' }]);
-  const groups = { g1: ['g1'], g2: ['g2'] };
-  for (const [group, servers] of Object.entries(groups)) {
-    run.start(group).save(group, { currentTerm: 1 });
-    run.probe(group, 'role', { role: 'server', group, servers, directory: ['s1'] });
-  }
-  run.start('s1').probe('s1', 'role', { role: 'directory', servers: ['s1'] });
-  let calls = 0;
-  const ask = (group: string, method: string, args: object, reply: object): void => {
-    const call = { method, call: ++calls };
-    run.send('k1', group, { kind: 'rpc', ...call, args: args as Plain });
-    run.send(group, 'k1', { kind: 'rpc-reply', ...call, delivery: 0, reply: reply as Plain });
-  };
-  const write = (num: number, owner: string): void => {
-    const value = JSON.stringify({ num, shards: [owner], groups });
-    const operation = { op: 'cas', key: `config/${num}`, expected: null, value };
-    run.probe('s1', 'apply', { index: num, command: { operation } });
-  };
-  const readShards = () =>
-    readCards(view, run)
-      .slice(0, 2)
-      .map(({ log, ...card }) => card);
-  const group = { summary: 'group', serves: '', data: '' };
-
-  write(1, 'g1');
-  expect(readShards()[0]).toEqual({ ...group, title: 'g1', 'waits for': '0: kept' });
-  ask('g1', 'InstallShard', { shard: 0, num: 1, state: null }, { status: 'ok' });
-  const operation = { op: 'append', key: 'a', value: 'v1.' };
-  ask('g1', 'ClientRequest', { operation }, { status: 'ok', answer: null });
-  const full = { ...group, serves: '0: kept', data: 'a = v1: kept' };
-  expect(readShards()[0]).toEqual({ ...full, title: 'g1' });
-
-  write(2, 'g2');
-  const state = { data: { a: 'v1.' }, sessions: {} };
-  ask('g1', 'FreezeShard', { shard: 0, num: 2 }, { status: 'ok', state });
-  expect(readShards()).toEqual([
-    { ...full, title: 'g1', serves: '', frozen: '0: kept' },
-    { ...group, title: 'g2', 'waits for': '0: kept' },
-  ]);
-  ask('g2', 'InstallShard', { shard: 0, num: 2, state }, { status: 'ok' });
-  ask('g1', 'DeleteShard', { shard: 0, num: 2 }, { status: 'ok' });
-  expect(readShards()).toEqual([
-    { ...group, title: 'g1' },
-    { ...full, title: 'g2' },
-  ]);
-});
-
-test('the Lab 5 view detects duplicate requests separately for each shard', async () => {
-  const run = new RecordedTrace().start('g1').save('g1', { currentTerm: 1 });
   run.probe('g1', 'role', { role: 'server', group: 'g1', servers: ['g1'], directory: ['s1'] });
-  const session = { clientId: '1', sequenceNum: 1 };
-  for (const [call, key] of ['a', 'b', 'a'].entries()) {
-    const rpc = { method: 'ClientRequest', call };
-    const operation = { op: 'put', key, value: `v${call}.` };
-    run.send('c1', 'g1', { kind: 'rpc', ...rpc, args: { operation, session } });
-    run.send('g1', 'c1', { kind: 'rpc-reply', ...rpc, reply: { status: 'ok', answer: null } });
-  }
-  const [card] = readCards(await loadView('lab5-sharding'), run);
-  expect(card).toMatchObject({ data: 'a = v0: kept, b = v1: kept' });
+  let calls = 0;
+  const ask = (method: string, num: number, status = 'ok'): string[] => {
+    const call = { method, call: ++calls };
+    run.send('k1', 'g1', { kind: 'rpc', ...call, args: { shard: 0, num, state: null } });
+    run.send('g1', 'k1', { kind: 'rpc-reply', ...call, reply: { status, state: null } });
+    return Object.keys(readCards(view, run)[0]).filter((name) => name.startsWith('confirmed'));
+  };
+
+  expect(ask('InstallShard', 1, 'not-leader')).toEqual([]);
+  expect(ask('InstallShard', 1)).toEqual(['confirmed install']);
+  expect(ask('FreezeShard', 2)).toEqual(['confirmed freeze']);
+  expect(ask('DeleteShard', 2)).toEqual(['confirmed delete']);
+  expect(ask('FreezeShard', 2)).toEqual(['confirmed delete']);
+  expect(ask('InstallShard', 1)).toEqual(['confirmed delete']);
 });

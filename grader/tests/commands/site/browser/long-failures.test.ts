@@ -64,7 +64,7 @@ async function checkRun(viewer, name: string, events: readonly TraceEvent[]): Pr
   const restarts = listRestarts(events).filter(({ node }) => !node.startsWith('d'));
   for (const { at, node, term } of [...restarts.slice(0, 2), ...restarts.slice(-2)]) {
     await search(`${at.toFixed(3)} ${node} restarts`);
-    expect(await viewer.locator('.card.selected .badge').textContent()).toBe(`term ${term}`);
+    expect(await viewer.locator('.card.selected .badge').textContent()).toBe(`saved term ${term}`);
   }
 }
 

@@ -168,7 +168,7 @@ test('a failure shows its open test and its line, and keeps the panels as they w
   await tab.click('text=Scenarios and details');
   await tab.reload();
   await grade();
-  expect(await viewer.locator('.cards').isVisible()).toBe(true);
+  expect(await viewer.locator('.memory').isVisible()).toBe(true);
   await waitForText(tab, '.rest[open]', '3b-old-entry-waits');
 
   // The highlighted line stays in view when its pane shrinks, and a fold doesn't hide it.
