@@ -31,7 +31,11 @@ export function createPath(node: string, path: string, follow: FollowVariable): 
     class: 'variable',
     title: 'Step through its changes',
   });
-  element.append(html('span', { class: 'owner' }, text.slice(0, start)), text.slice(start));
+  element.append(
+    html('span', { class: 'owner' }, text.slice(0, start)),
+    html('wbr'),
+    text.slice(start),
+  );
   return element;
 }
 

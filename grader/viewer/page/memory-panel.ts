@@ -2,6 +2,7 @@
 import type { NodeId, TimelineLabels, TraceEvent } from '#harness';
 import { describeCoverage } from '../../engine/protocol/memory.ts';
 import { describeMoment } from '../run/describe-row.ts';
+import type { Absence } from '../run/memory-history.ts';
 import { lastMoment, listMoments, mainMoment, nodeOfRow } from '../run/navigation.ts';
 import type { ViewerState } from '../run/viewer-state.ts';
 import { createChangeList, type FollowVariable } from './change-list.ts';
@@ -12,6 +13,12 @@ import { STATE_TITLE, StatePanel } from './state-panel.ts';
 import { VariableHistory } from './variable-history.ts';
 
 const PART_OF_DISK = 'This page lacks earlier saves, so there may be other cells.';
+
+const ABSENCES: Record<Exclude<Absence, 'down'>, (node: NodeId) => string> = {
+  'not-started': (node) => `${node} hasn’t run yet.`,
+  'not-recorded': () => 'Not recorded.',
+  'no-program': (node) => `${node} runs none of your code.`,
+};
 
 const NO_CHANGES: Partial<Record<TraceEvent['type'], string>> = {
   start: 'The variables below have their first values.',
@@ -71,7 +78,7 @@ export class MemoryPanel {
     const shown = {
       nodes,
       states: Object.fromEntries(nodes.map((node) => [node, memory.describe(node, moments)])),
-      down: nodes.filter((node) => run.moments[last]?.lanes.get(node) === 'down'),
+      down: nodes.filter((node) => memory.findAbsence(node, last) === 'down'),
       explain: (node: NodeId) => this.#explain(node, last),
       followed: followedChanges.map(({ path }) => path),
     };
@@ -80,13 +87,12 @@ export class MemoryPanel {
 
   #explain(node: NodeId, moment: number): Record<'memory' | 'disk', string | undefined> {
     const { memory, run } = this.#viewerState;
-    if (!run.moments[moment]?.lanes.has(node))
-      return { memory: `The scenario plays ${node}, so it runs no program.`, disk: undefined };
-    const disk = memory.disks.isComplete(node) ? undefined : PART_OF_DISK;
-    if (!memory.isRecorded(moment)) return { memory: 'Not recorded.', disk };
+    const absence = memory.findAbsence(node, moment);
+    // A peer that the scenario plays has no lane, and no disk.
+    const isPartial = run.moments[moment]?.lanes.has(node) && !memory.disks.isComplete(node);
     return {
-      memory: memory.hasNoMemory(node, moment) ? `${node} hasn’t run yet.` : undefined,
-      disk,
+      memory: absence && absence !== 'down' ? ABSENCES[absence](node) : undefined,
+      disk: isPartial ? PART_OF_DISK : undefined,
     };
   }
 

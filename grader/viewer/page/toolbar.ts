@@ -1,6 +1,7 @@
 import type { RunDocument } from '../run-document.ts';
 import { NO_FILTER } from '../run/run-model.ts';
-import type { Found, ViewerState } from '../run/viewer-state.ts';
+import type { Found } from '../run/search.ts';
+import type { ViewerState } from '../run/viewer-state.ts';
 import { button, html } from './dom.ts';
 import { FilterMenu } from './filter-menu.ts';
 

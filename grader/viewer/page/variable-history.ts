@@ -21,7 +21,7 @@ function shortenPath(path: string, query: string): string {
   const name = /[^. ]*$/.exec(query)?.[0] ?? '';
   const owner = path.slice(0, path.lastIndexOf(name));
   // The key tells apart the fields of a map's values, such as each follower's matchIndex.
-  const key = /(\.get\(.*\)|\[[^[]*\]|\.\w+\d)\.#?$/.exec(owner)?.[0] ?? '';
+  const key = /(\.get\(|\[|\.\w+\d\.).*$/.exec(owner)?.[0] ?? '';
   return (key + path.slice(owner.length)).replace(/^\./, '');
 }
 

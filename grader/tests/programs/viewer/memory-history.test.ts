@@ -34,7 +34,14 @@ const scenario = defineScenario({
     story.startServers(1);
     const call = () => void story.world.invoke('n1', 'snapshot');
     const write = () => void story.world.invoke('n1', 'transferLeadership', 'n1');
-    for (const act of [write, write, () => story.crash('n1'), () => story.restart('n1'), write, call]) {
+    for (const act of [
+      write,
+      write,
+      () => story.crash('n1'),
+      () => story.restart('n1'),
+      write,
+      call,
+    ]) {
       await story.sleep(10);
       act();
     }
@@ -70,10 +77,25 @@ describe('a change has the line that made it, for', () => {
     ['a variable', 'let n = 1;', 'n += 2;', 'createRaft.n: 1 → 3'],
     ['a decrease', 'let n = 9;', 'n--;', 'createRaft.n: 9 → 8 (decreased)'],
     ['a nested field', 'const a = { b: { c: 1 } };', 'a.b.c = 2;', 'createRaft.a.b.c: 1 → 2'],
-    ['a replaced object', 'let a = { b: 1, c: 1 };', 'a = { ...a, c: 2 };', 'createRaft.a.c: 1 → 2'],
+    [
+      'a replaced object',
+      'let a = { b: 1, c: 1 };',
+      'a = { ...a, c: 2 };',
+      'createRaft.a.c: 1 → 2',
+    ],
     ['a pattern', 'const a = { b: 1 };', '[a.b] = [2];', 'createRaft.a.b: 1 → 2'],
-    ['Object.assign', 'const a = { b: 1 };', 'Object.assign(a, { b: 2 });', 'createRaft.a.b: 1 → 2'],
-    ['delete', `const a = { 'x y': 1 };`, `delete a['x y'];`, 'createRaft.a["x y"]: removed, was 1'],
+    [
+      'Object.assign',
+      'const a = { b: 1 };',
+      'Object.assign(a, { b: 2 });',
+      'createRaft.a.b: 1 → 2',
+    ],
+    [
+      'delete',
+      `const a = { 'x y': 1 };`,
+      `delete a['x y'];`,
+      'createRaft.a["x y"]: removed, was 1',
+    ],
     ['a list', 'const a = [1];', 'a.push(7);', 'createRaft.a[1]: new, 7'],
     ['a queue', 'const a = [1, 2, 3];', 'a.shift();', 'createRaft.a[0]: removed, was 1'],
     ['a set', 'const a = new Set([1]);', 'a.add(2);', 'createRaft.a: Set {1} → Set {1, 2}'],
@@ -104,6 +126,13 @@ describe('a change has the line that made it, for', () => {
   });
 });
 
+test('two objects with equal contents each have their own line', async () => {
+  const { viewerState, recording } = await open('const a = [], b = [];', 'a.push(1);\nb.push(1);');
+  const changes = viewerState.memory.listChanges(goTo(viewerState, 10));
+  const lines = changes.map((one) => listChangingLines(recording, one).map(({ source }) => source));
+  expect(lines).toEqual([['a.push(1);'], ['b.push(1);']]);
+});
+
 const COUNTERS = `let lost = 0;
   let kept = env.disk.load('kept') ?? 0;
   const timer = { ticks: 0 };
@@ -124,7 +153,7 @@ test('a search for a name steps through its changes, in memory and on disk', asy
   ]);
   goTo(viewerState, 0);
   viewerState.moveToMatch(1);
-  expect(listLineMarks(recording, viewerState.code!, 'lab3')[0]).toMatchObject({
+  expect(listLineMarks(recording, viewerState.code, 'lab3')[0]).toMatchObject({
     state: 'acted',
     values: 'createRaft.lost: 0 → 1',
   });
@@ -135,7 +164,7 @@ test('a search for a name steps through its changes, in memory and on disk', asy
     'disk.kept: 1 → 2',
     'disk.kept: 2 → 3',
   ]);
-  const [line] = listChangingLines(recording, viewerState.found!.changes![0]);
+  const [line] = listChangingLines(recording, viewerState.found.changes[0]);
   expect(line.source).toContain('env.disk.save');
 });
 
@@ -161,7 +190,7 @@ test('a crash and its restart both show what was lost', async () => {
   expect(readMemory(viewerState, 35)).toEqual([]);
   for (const type of ['crash', 'start']) {
     const moment = viewerState.run.moments.findLastIndex(({ event }) => event.type === type);
-    const { changed, same } = compareRestart(viewerState.memory.findRestart([moment])!);
+    const { changed, same } = compareRestart(viewerState.memory.findRestart([moment]));
     expect(changed.map(({ path, before, after }) => [path, before?.label, after?.label])).toEqual([
       ['createRaft.lost', '2', '0'],
       ['createRaft.timer.ticks', '4', '0'],
@@ -184,7 +213,7 @@ test('outside the recorded range, no value is shown', async () => {
   expect(viewerState.code?.gap).toContain('only in the range');
   expect(viewerState.memory.describe('n1', goTo(viewerState, 55)).disk[0].text).toBe('3');
 
-  const shorter = { ...recording, memory: { ...recording.memory!, from: 21 } };
+  const shorter = { ...recording, memory: { ...recording.memory, from: 21 } };
   expect(windowCodeLines(shorter, {}, style).join('\n')).toContain('only from 21 ms to 25 ms');
 });
 
@@ -204,7 +233,7 @@ test('a value that is cut short says so', async () => {
     for (let i = 0; i < 20; i++) void (async (n) => { await env.sleep(1000 + n); })(i);`;
   const { viewerState } = await open(start, 'return [list, text, deep];');
   const { lasting, skippedCalls } = viewerState.memory.describe('n1', goTo(viewerState, 0));
-  const find = (name: string) => lasting[0].children.find((one) => one.name === name)!;
+  const find = (name: string) => lasting[0].children.find((one) => one.name === name);
   expect(find('list').skipped).toBe(50);
   expect(find('text').text).toMatch(/x…x.*\(999 characters\)$/);
   let inner = find('deep');

@@ -8,14 +8,16 @@ import { studentHarness } from '#harness';
 import { compileUnisolated } from '../../../engine/language/evaluate.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 
-/** Reads the fields of an instance, or some variables of a call. `owner` is like `f()` for a call. */
+/** Reads an instance's fields, or some variables of a call, whose `owner` is like `f()`. */
 export type Spy = { readonly owner: string; readonly read: () => Record<string, unknown> };
 
 function spyOnClass({ id, body }: Class, parent: AnyNode | undefined): [number, string] {
   const variable = parent?.type === 'VariableDeclarator' ? parent.id : id;
   const name = variable?.type === 'Identifier' ? variable.name.replace(/^_|\d+$/g, '') : '';
   const hidden = body.body.flatMap((member) =>
-    member.type === 'PropertyDefinition' && !member.static && member.key.type === 'PrivateIdentifier'
+    member.type === 'PropertyDefinition' &&
+    !member.static &&
+    member.key.type === 'PrivateIdentifier'
       ? `"#${member.key.name}": this.#${member.key.name}`
       : [],
   );
@@ -35,7 +37,10 @@ function addSpies(code: string): string {
     const name = holder && 'id' in holder && holder.id?.type === 'Identifier' ? holder.id.name : '';
     const names = node.declarations.flatMap(({ id }) => (id.type === 'Identifier' ? id.name : []));
     if (/^(create[A-Z]|runJob|start$)/.test(name))
-      edits.push([node.end, `;$spy("${name.replace(/\d+$/, '')}()", () => ({ ${names.join()} }));`]);
+      edits.push([
+        node.end,
+        `;$spy("${name.replace(/\d+$/, '')}()", () => ({ ${names.join()} }));`,
+      ]);
   });
   return edits
     .toSorted(([a], [b]) => b - a)
@@ -47,7 +52,10 @@ export function spyOnProgram(code: string): { program: NodeProgram; spies: Map<s
   const spied = `var $spy = require("#harness").createSpy();${addSpies(code)}`;
   const spies = new Map<string, Spy[]>();
   let own: Spy[] = [];
-  const createSpy = (list = own) => (owner: string, read: Spy['read']) => list.push({ owner, read });
+  const createSpy =
+    (list = own) =>
+    (owner: string, read: Spy['read']) =>
+      list.push({ owner, read });
   const compiled = compileUnisolated(spied, { ...studentHarness, createSpy });
   const program: NodeProgram = (life) => {
     spies.set(life.node, (own = []));

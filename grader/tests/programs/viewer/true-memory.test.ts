@@ -1,7 +1,8 @@
 /** Compares what a run's page shows with what the running program and the simulator hold. */
-import path from 'node:path';
+import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createDice, nameEvent, type TraceEvent, type World } from '#harness';
+import type { RaftCells } from '../../../../labs/lab3-raft/types.ts';
 import type { Variable } from '../../../engine/parent/evidence/memory/list-variables.ts';
 import { createSeed } from '../../../engine/protocol/seeds.ts';
 import { escapeControlChars } from '../../../util/escape-control-chars.ts';
@@ -25,15 +26,38 @@ const folder = createSharedFolder('true-memory-');
 const MOMENTS_PER_RUN = 25;
 
 /** A scenario with restarts for the correct programs, and a bug with a scenario that it fails. */
-const RUNS: Record<string, { scenario: string; bug: [killer: string, from: RegExp, to: string] }> = {
-  lab1: { scenario: '1d-storm', bug: ['1c-storm', /this\.env\.disk\.load\('memory'\) \?\? /, ''] },
-  lab2: { scenario: '2c-quick-restart', bug: ['2e-restart-in-reduces', /\S+\.load\('memory'\)/, 'undefined'] },
-  lab3: { scenario: '3c-all-crash', bug: ['3b-late-answers', /Math\.max\(matchIndex, lastSent\)/, 'lastSent'] },
-  lab4: { scenario: '4c-restart', bug: ['4b-ghost', /sequenceNum < record\.sequenceNum/, 'false'] },
-  lab5: { scenario: '5c-crash-install', bug: ['5b-deletes', /held\.isFrozen && num === held\.num,(?![^]*mayDelete:)/, 'false,'] },
-  lab6: { scenario: '6a-restart', bug: ['6a-restart', /this\.restore\(\);/, ''] },
-  lab7: { scenario: '7c-restart', bug: ['7a-restart', /this\.env\.disk\.load\(`copy \$\{key\}`\) \?\? /, ''] },
-};
+const RUNS: Record<string, { scenario: string; bug: [killer: string, from: RegExp, to: string] }> =
+  {
+    lab1: {
+      scenario: '1d-storm',
+      bug: ['1c-storm', /this\.env\.disk\.load\('memory'\) \?\? /, ''],
+    },
+    lab2: {
+      scenario: '2c-quick-restart',
+      bug: ['2e-restart-in-reduces', /\S+\.load\('memory'\)/, 'undefined'],
+    },
+    lab3: {
+      scenario: '3c-all-crash',
+      bug: [
+        '3b-late-answers',
+        /const match = Math\.max\(matchIndex/,
+        'nextIndex = matchIndex = 0; $&',
+      ],
+    },
+    lab4: {
+      scenario: '4c-restart',
+      bug: ['4b-ghost', /sequenceNum < record\.sequenceNum/, 'false'],
+    },
+    lab5: {
+      scenario: '5c-crash-install',
+      bug: ['5b-deletes', /held\.isFrozen && num === held\.num,(?![^]*mayDelete:)/, 'false,'],
+    },
+    lab6: { scenario: '6a-restart', bug: ['6a-restart', /this\.restore\(\);/, ''] },
+    lab7: {
+      scenario: '7c-restart',
+      bug: ['7a-restart', /this\.env\.disk\.load\(`copy \$\{key\}`\) \?\? /, ''],
+    },
+  };
 /** This alternate doesn't claim to survive a restart. */
 const WITHOUT_RESTARTS: Record<string, string> = { 'primary-backup': '7c-failover' };
 
@@ -48,7 +72,9 @@ function compare(shown: Variable, real: unknown, depth = 0): string[] {
   const { path, text, children, skipped } = shown;
   if (!isObject(real)) {
     const isShortened = typeof real === 'string' && text.endsWith(`(${real.length} characters)`);
-    return isShortened || text === formatLeaf(real) ? [] : [`${path}: ${text}, not ${formatLeaf(real)}`];
+    return isShortened || text === formatLeaf(real)
+      ? []
+      : [`${path}: ${text}, not ${formatLeaf(real)}`];
   }
   if (depth > 6 || text.endsWith('{…}')) return [];
   if (Array.isArray(real) || real instanceof Set || real instanceof Map) {
@@ -61,8 +87,11 @@ function compare(shown: Variable, real: unknown, depth = 0): string[] {
     'value' in field ? [[escapeControlChars(name), field.value] as const] : [],
   );
   if (!isPlain || 'spawn' in real || skipped > 0) return [];
-  const hasCode = Object.keys(real).length > fields.length || fields.some(([, one]) => typeof one === 'function');
-  const invented = hasCode ? [] : children.filter(({ name }) => !fields.some(([key]) => key === name));
+  const hasCode =
+    Object.keys(real).length > fields.length || fields.some(([, one]) => typeof one === 'function');
+  const invented = hasCode
+    ? []
+    : children.filter(({ name }) => !fields.some(([key]) => key === name));
   return [
     ...invented.map((child) => `${child.path}: doesn't exist`),
     ...compareFields(shown, Object.fromEntries(fields), depth),
@@ -108,7 +137,7 @@ function compareMemory(groups: readonly Variable[], spies: readonly Spy[]): stri
 const FACTS =
   /^(saved \w+|last (sent|shown)|acknowledged|confirmed \w+|calls|books|input|output|.*on disk)$/;
 
-function compareCard({ badge, summary, lines }: StateCard, disk: Record<string, any>, lab: Lab) {
+function compareCard({ badge, summary, lines }: StateCard, disk: Partial<RaftCells>, lab: Lab) {
   const readChips = (name: string) => lines.find((line) => line.name === name)?.chips;
   const savedEntries = readChips('saved log')?.filter(({ stage }) => stage && stage !== 'begun');
   const isOnDisk = ({ title = '' }) => {
@@ -119,7 +148,8 @@ function compareCard({ badge, summary, lines }: StateCard, disk: Record<string, 
     term: !badge || badge.text === `saved term ${disk['currentTerm']}`,
     vote: readChips('saved vote')?.every(({ text }) => text === disk['votedFor']) ?? true,
     log: savedEntries?.every(isOnDisk) ?? true,
-    role: !/^(leader|follower|candidate)/.test(summary) && !(summary === 'client' && 'books' in disk),
+    role:
+      !/^(leader|follower|candidate)/.test(summary) && !(summary === 'client' && 'books' in disk),
     lines: lab.id === 'lab7' || lines.every(({ name }) => FACTS.test(name)),
   };
   return Object.entries(claims).flatMap(([name, isTrue]) => (isTrue ? [] : `card: ${name}`));
@@ -137,7 +167,9 @@ async function checkRun(lab: Lab, files: Record<string, string>, id: string, see
   const inputs = run.moments.flatMap(({ event }, i) => {
     const isInput = event.type === 'deliver' || event.type === 'invoke';
     const isAfterRow = lastMoment(run, run.rowOf[i - 1]) === i - 1;
-    return isInput && isAfterRow && memory.isRecorded(i - 1) ? [[nameEvent(event), i - 1] as const] : [];
+    return isInput && isAfterRow && memory.isRecorded(i - 1)
+      ? [[nameEvent(event), i - 1] as const]
+      : [];
   });
   const chosen = new Map(createDice(seed, id).shuffled(inputs).slice(0, MOMENTS_PER_RUN));
 
@@ -152,7 +184,9 @@ async function checkRun(lab: Lab, files: Record<string, string>, id: string, see
     for (const { id: node, cells, life } of world.nodes.values()) {
       const { lasting, waiting, disk } = memory.describe(node, listMoments(run, viewerState.row));
       const card = viewerState.cards.find((one) => one.card.node === node)?.card;
-      const results = life?.api ? compareMemory([...lasting, ...waiting], spies.get(node) ?? []) : [];
+      const results = life?.api
+        ? compareMemory([...lasting, ...waiting], spies.get(node) ?? [])
+        : [];
       compared += results.length;
       const found = [
         ...results.flat(),
@@ -182,7 +216,7 @@ async function checkRun(lab: Lab, files: Record<string, string>, id: string, see
 }
 
 const byName = (files: Readonly<Record<string, string>>): Record<string, string> =>
-  Object.fromEntries(Object.entries(files).map(([file, text]) => [path.basename(file), text]));
+  Object.fromEntries(Object.entries(files).map(([file, text]) => [basename(file), text]));
 
 const CREATORS = {
   'register.ts': ['createRegister', 'register'],

@@ -9,13 +9,18 @@ export type Change = Omit<Pair, 'name'> & {
   readonly path: string;
   /** The lines that wrote to it or, if none did, to the nearest variable that holds it. */
   readonly lines: readonly CodeLocation[];
+  /** Set if a search found it among the variables of a waiting call. */
+  readonly isInCall?: true;
 };
+
+/** A `Write`, with the path of the object that was written to. */
+type PathWrite = CodeLocation & { readonly path: string; readonly key: string | null };
 
 /** Two copies of a node's variables. `before` is missing at the node's first start. */
 export type Comparison = {
   readonly before: Snapshot | undefined;
   readonly after: Snapshot;
-  readonly writes: readonly Write[];
+  readonly writes: readonly PathWrite[];
 };
 
 /** See `MemoryRoots`. A disk has no waiting calls. */
@@ -54,23 +59,23 @@ function chooseParts(before: Value, after: Value): Pair[] {
   return parts.length <= MAX_ITEM_CHANGES ? parts : [];
 }
 
-function findLines(writes: readonly Write[], owner: Value, name?: string): CodeLocation[] {
+function findLines(writes: readonly PathWrite[], owner: string, name?: string): CodeLocation[] {
   const lines = writes
-    .filter(([id, key]) => id === owner.id && (key === null || key === (name ?? key)))
-    .map(([, , funcIndex, line]) => [`${funcIndex}:${line}`, { funcIndex, line }] as const);
+    .filter(({ path, key }) => path === owner && (key === null || key === (name ?? key)))
+    .map(({ funcIndex, line }) => [`${funcIndex}:${line}`, { funcIndex, line }] as const);
   return [...new Map(lines).values()];
 }
 
-function enterPart(parent: Change, pair: Pair, writes: readonly Write[]): Change {
+function enterPart(parent: Change, pair: Pair, writes: readonly PathWrite[]): Change {
   const { name, before, after } = pair;
   const owner = (after ? parent.after : parent.before) as Value;
-  const lines = parent.after ? findLines(writes, parent.after, name) : [];
+  const lines = findLines(writes, parent.path, name);
   const path = joinPath(parent.path, owner, name);
   return { path, before, after, lines: lines.length > 0 ? lines : parent.lines };
 }
 
 /** Narrows a change down to the smallest parts that differ. */
-function splitChange(change: Change, writes: readonly Write[]): Change[] {
+function splitChange(change: Change, writes: readonly PathWrite[]): Change[] {
   const { path, before, after } = change;
   if (!before || !after) return [change];
   const parts = chooseParts(before, after);
@@ -80,17 +85,23 @@ function splitChange(change: Change, writes: readonly Write[]): Change[] {
   const isSameObject = after.kind === 'object' && after.kind === before.kind;
   // Only the order of the fields differs, or what could be recorded of them.
   if (isSameObject && after.label === before.label && after.skipped === before.skipped) return [];
-  const lines = findLines(writes, after);
+  const lines = findLines(writes, path);
   return [lines.length > 0 && change.lines.length === 0 ? { ...change, lines } : change];
 }
+
+/** Matches the path of a call's own variable, as opposed to a part of an object that it holds. */
+const LOCAL_VARIABLE = /^[^.]*\.[^.[]*$/;
 
 /** Several calls may hold the same object, whose changes are listed only once. */
 function omitRepeats(lasting: readonly Change[], waiting: readonly Change[]): Change[] {
   const identify = ({ path, before, after }: Change): string =>
     `${/[^.]*$/.exec(path)?.[0]} ${before?.id} ${after?.id}`;
   const seen = new Set(lasting.map(identify));
-  const isFirst = (change: Change): boolean =>
-    !seen.has(identify(change)) && Boolean(seen.add(identify(change)));
+  const isFirst = (change: Change): boolean => {
+    const isRepeated = seen.has(identify(change)) && !LOCAL_VARIABLE.test(change.path);
+    seen.add(identify(change));
+    return !isRepeated;
+  };
   return [...lasting, ...waiting.filter(isFirst)];
 }
 
@@ -133,7 +144,21 @@ export function findChanges(
   };
   const lasting = find(createRoot(before?.lasting, after.lasting));
   const waiting = find(createRoot(before?.waiting, after.waiting));
-  return waiting.length > 0 ? omitRepeats(lasting, waiting) : lasting;
+  const inCalls = waiting.map((change): Change => ({ ...change, isInCall: true }));
+  return inCalls.length > 0 ? omitRepeats(lasting, inCalls) : lasting;
+}
+
+function resolveWrite(snapshot: Snapshot, [owner, key, funcIndex, line]: Write): PathWrite[] {
+  const [root, ...positions] = owner;
+  let value = root === 0 ? snapshot.lasting : snapshot.waiting;
+  let path = '';
+  for (const position of positions) {
+    const [name, child] = [...(value?.children ?? [])][position] ?? [];
+    if (!value || name === undefined) return [];
+    path = joinPath(path, value, name);
+    value = child;
+  }
+  return [{ path, key, funcIndex, line }];
 }
 
 /** Reads a recording's states, each with the one that its node had before. */
@@ -169,6 +194,13 @@ export class MemoryReader {
     if (!state) return undefined;
     const after = this.#read(state);
     const before = state.isBaseline ? after : previous && this.#read(previous);
-    return { before, after, writes: state.writes };
+    let writes: PathWrite[] | undefined;
+    return {
+      before,
+      after,
+      get writes() {
+        return (writes ??= state.writes.flatMap((write) => resolveWrite(after, write)));
+      },
+    };
   }
 }
