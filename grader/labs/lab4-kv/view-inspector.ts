@@ -4,12 +4,13 @@ import type { Key, Value } from '../../../labs/lab4-kv/types.ts';
 import type { CallNode, Chip, Inspector } from '../../viewer/lab-view.ts';
 import { formatValue } from './story/labels.ts';
 
-/** Collects the keys that clients have used, since a server can't list its own. */
+/** Collects the keys in calls and messages, since a server can't list its own. */
 export class KnownKeys {
   readonly #keys = new Set<Key>();
 
   observe(event: TraceEvent): void {
     if (event.type === 'invoke') this.#add(event.args);
+    if (event.type === 'send') this.#add(event.message);
   }
 
   #add(data: Plain): void {

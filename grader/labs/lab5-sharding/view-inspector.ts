@@ -4,9 +4,9 @@ import { FIRST_CONFIG, shardOf, type Config } from '../../../labs/lab5-sharding/
 import type { CallNode, Chip, Inspector, Reading } from '../../viewer/lab-view.ts';
 import { KnownKeys } from '../lab4-kv/view-inspector.ts';
 import type { NodeRole } from './story/boot.ts';
-import { parseConfig } from './story/map-tracker.ts';
+import { configNumber, parseConfig } from './story/map-tracker.ts';
 
-function inspectDirectory(call: CallNode): Reading {
+function inspectDirectory(keys: KnownKeys, call: CallNode): Reading {
   const configs: Config[] = [FIRST_CONFIG];
   for (;;) {
     const config = parseConfig(call('peek', `config/${configs.length}`) as string | null);
@@ -19,10 +19,13 @@ function inspectDirectory(call: CallNode): Reading {
     const title = `shard ${shard} belongs to ${owner} since configuration ${num}`;
     return owner === null ? [] : [{ text: `${shard} ${owner}`, color: num, title }];
   });
+  // In Part D, the directory also holds the decisions of transactions.
+  const others = keys.peekAll(call).filter(({ key }) => configNumber(key) === undefined);
+  const data = others.length > 0 ? [{ name: 'data', chips: others.map(({ chip }) => chip) }] : [];
   const newest = configs.length - 1;
   return {
     badge: { text: `configuration ${newest}`, color: newest },
-    lines: [{ name: 'owners', chips: owners }],
+    lines: [{ name: 'owners', chips: owners }, ...data],
   };
 }
 
@@ -46,7 +49,7 @@ export function createInspector(): Inspector {
         roles.set(event.node, (event.data as NodeRole).role);
     },
     inspect(node, call) {
-      if (roles.get(node) === 'directory') return inspectDirectory(call);
+      if (roles.get(node) === 'directory') return inspectDirectory(keys, call);
       return roles.get(node) === 'server' ? inspectGroup(keys, call) : {};
     },
   };

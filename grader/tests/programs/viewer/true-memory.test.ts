@@ -91,7 +91,7 @@ function compare(shown: Variable, real: unknown, depth = 0): string[] {
     Object.keys(real).length > fields.length || fields.some(([, one]) => typeof one === 'function');
   const invented = hasCode
     ? []
-    : children.filter(({ name }) => !fields.some(([key]) => key === name));
+    : children.filter(({ name }) => !fields.some(([key]) => key === escapeControlChars(name)));
   return [
     ...invented.map((child) => `${child.path}: doesn't exist`),
     ...compareFields(shown, Object.fromEntries(fields), depth),
@@ -102,7 +102,7 @@ function compare(shown: Variable, real: unknown, depth = 0): string[] {
 function compareFields(shown: Variable, fields: Record<string, unknown>, depth = 0): string[] {
   const { children } = shown;
   return Object.entries(fields).flatMap(([name, real]) => {
-    const child = children.find((one) => one.name === name);
+    const child = children.find((one) => escapeControlChars(one.name) === name);
     if (child) return compare(child, real, depth + 1);
     const isData = !isObject(real) || Array.isArray(real) || real instanceof Map;
     return isData ? [`${shown.path}.${name}: missing`] : [];
