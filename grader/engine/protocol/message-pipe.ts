@@ -20,8 +20,7 @@ const TOO_LARGE: HostMessage = { type: 'too-long' };
 export function serializeHostMessage(message: HostMessage): string {
   let text = '';
   try {
-    const result = message.type === 'result' && { result: omitRepeatedCells(message.result) };
-    text = JSON.stringify({ ...message, ...result });
+    text = JSON.stringify(omitRepeatedCells(message));
   } catch (error) {
     // A RangeError means that the JSON exceeds V8's maximum string length.
     if (!(error instanceof RangeError)) throw error;

@@ -3,6 +3,7 @@
  * of a trace's size, so a host sends them only once.
  */
 import type { Cells, TraceEvent } from '#harness';
+import type { HostMessage } from './messages.ts';
 
 /** Returns a function that removes an event's cells if it has been given the same ones before. */
 export function createCellFilter(): (event: TraceEvent) => object {
@@ -15,30 +16,44 @@ export function createCellFilter(): (event: TraceEvent) => object {
   };
 }
 
+function restoreCells(events: readonly TraceEvent[]): TraceEvent[] {
+  // A node's disk does one save at a time.
+  const latest = new Map<string, Cells>();
+  return events.map((event) => {
+    if (!('cells' in event)) return event;
+    if (event.cells === null) return { ...event, cells: latest.get(event.node) ?? {} };
+    latest.set(event.node, event.cells);
+    return event;
+  });
+}
+
 type Traces = {
   readonly tail?: readonly TraceEvent[];
   readonly passing?: Traces;
   readonly failures?: readonly Traces[];
 };
 
-/** Removes the repeated cells from the traces in a task's result. */
-export function omitRepeatedCells(result: object): object {
+type ChangeTrace = (events: readonly TraceEvent[]) => readonly object[];
+
+function changeTraces(result: object, change: ChangeTrace): object {
   const { tail, passing, failures } = result as Traces;
   return {
     ...result,
-    ...(tail && { tail: tail.map(createCellFilter()) }),
-    ...(passing && { passing: omitRepeatedCells(passing) }),
-    ...(failures && { failures: failures.map(omitRepeatedCells) }),
+    ...(tail && { tail: change(tail) }),
+    ...(passing && { passing: changeTraces(passing, change) }),
+    ...(failures && { failures: failures.map((failure) => changeTraces(failure, change)) }),
   };
 }
 
-/** Undoes `omitRepeatedCells` for one trace. */
-export function restoreCells(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const latest = new Map<string, Cells>();
-  return events.map((event) => {
-    if (event.type === 'save') latest.set(event.node, event.cells);
-    // A node's disk does one save at a time.
-    const isOmitted = 'cells' in event && event.cells === null;
-    return isOmitted ? { ...event, cells: latest.get(event.node) ?? {} } : event;
-  });
-}
+const changeResult = (message: HostMessage, change: ChangeTrace): HostMessage =>
+  message.type === 'result'
+    ? ({ ...message, result: changeTraces(message.result, change) } as HostMessage)
+    : message;
+
+/** Call this before a host's message is serialized. */
+export const omitRepeatedCells = (message: HostMessage): HostMessage =>
+  changeResult(message, (events) => events.map(createCellFilter()));
+
+/** Call this on each message that arrives from a host. */
+export const restoreRepeatedCells = (message: HostMessage): HostMessage =>
+  changeResult(message, restoreCells);

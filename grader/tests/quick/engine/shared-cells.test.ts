@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#harness';
-import { omitRepeatedCells, restoreCells } from '../../../engine/protocol/shared-cells.ts';
+import { restoreRepeatedCells } from '../../../engine/protocol/shared-cells.ts';
+import { serializeHostMessage } from '../../../engine/protocol/message-pipe.ts';
 import { TraceTail } from '../../../engine/run/trace-tail.ts';
 
 /** Two nodes save 7,000 characters at the same time, again and again. */
@@ -23,7 +24,8 @@ test("a save's cells count once toward the size of a trace", () => {
 
 test.each([0, 1, 2, 3])("a save's cells are sent once, in a trace from event %i on", (first) => {
   const tail = events.slice(first);
-  const text = JSON.stringify(omitRepeatedCells({ failures: [{ tail }] }));
+  const message = { type: 'result', result: { failures: [{ tail }] } };
+  const text = serializeHostMessage(message as never);
   expect(text.length).toBeLessThan(0.6 * JSON.stringify(tail).length);
-  expect(restoreCells(JSON.parse(text).failures[0].tail)).toEqual(tail);
+  expect(restoreRepeatedCells(JSON.parse(text))).toEqual(message);
 });

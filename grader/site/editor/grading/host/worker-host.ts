@@ -1,4 +1,5 @@
 /** Runs hosts as web workers. This is the browser counterpart of `host-process.ts`. */
+import { restoreRepeatedCells } from '../../../../engine/protocol/shared-cells.ts';
 import type { Host, HostSource } from '../../../../engine/parent/pool/host-pool.ts';
 import type { ExceededLimit, HostMessage, Task } from '../../../../engine/protocol/messages.ts';
 import { STALLED, type TaskOutcome } from '../../../../engine/protocol/task-outcome.ts';
@@ -77,7 +78,8 @@ class WorkerHost implements Host {
   }
 
   #handleMessage(message: FromHost): void {
-    if (message.type === 'answer') return this.#handleAnswer(parseAnswer(message.json));
+    if (message.type === 'answer')
+      return this.#handleAnswer(restoreRepeatedCells(parseAnswer(message.json)));
     if (message.type === 'beat') return this.watchdog?.noteBeat(message.place, performance.now());
     const stack = toV8Stack(message.stack);
     if (message.type === 'sample') return this.watchdog?.noteSample(message.place, stack);
