@@ -30,7 +30,7 @@ export const RUNNING_DEFENCES = {
   'room-for-a-trace': defence(
     'A host truncates a trace to fit the size limit.',
     'grader/engine/run/trace-tail.ts',
-    '(bytesLeft -= byteSize(event)) < 0',
+    '(bytesLeft -= byteSize(omitRepeatedCells(event))) < 0',
     'event === undefined',
   ),
   'short-answers': defence(
