@@ -28,7 +28,9 @@ export const DATAGRAM_TEXTS = {
 function describeDatagram(name: string): string {
   const [, from = '', to = '', what = '', nth = '1'] =
     /^([^>]*)>(\S*) (.*) (\d+)$/.exec(name) ?? [];
-  return `${what} from ${from} to ${to}${nth === '1' ? '' : ` (the ${toOrdinal(Number(nth))})`}`;
+  // The labs name a reply `re` and then its request.
+  const message = what.replace(/^re /, 'the reply to ');
+  return `${message} from ${from} to ${to}${nth === '1' ? '' : ` (the ${toOrdinal(Number(nth))})`}`;
 }
 
 function toOrdinal(n: number): string {

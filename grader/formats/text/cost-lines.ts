@@ -9,7 +9,7 @@ import {
 } from '../../kit/costs.ts';
 import { tableLines } from './table-lines.ts';
 import type { TerminalStyle } from './terminal-style.ts';
-import { hasFailed, isUnimplementedPart } from '../../engine/parent/score/part-state.ts';
+import { hasFailureToFix, isUnimplementedPart } from '../../engine/parent/score/part-state.ts';
 
 /** Formats the costs that the scenarios measured. */
 
@@ -77,8 +77,7 @@ function referenceLines(
  * exceeded a cost limit.
  */
 export function selectCosts(parts: readonly PartScore[]): readonly PartScore[] {
-  if (!parts.some((one) => !isUnimplementedPart(one, parts) && one.rows.some(hasFailed)))
-    return parts;
+  if (!hasFailureToFix(parts)) return parts;
   const hideCosts = (row: GradedScenario): GradedScenario =>
     row.costs?.some(isOverLimit) ? row : { ...row, costs: [] };
   return parts.map((part) => ({ ...part, rows: part.rows.map(hideCosts) }));

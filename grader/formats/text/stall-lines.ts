@@ -1,4 +1,4 @@
-/** Explains a stall: the calls that were refused, timed out, or were answered too late. */
+/** Explains a stall: the calls that were refused, timed out, or got a late or empty reply. */
 import { groupBy } from '../../util/group-by.ts';
 import type { FailedCall } from '../../engine/protocol/recording.ts';
 import { formatMs, joinNames } from '../../kit/values.ts';
@@ -18,6 +18,7 @@ const DROP_REASONS: Readonly<Record<string, string>> = {
 
 function describeOutcome({ outcome, reason }: FailedCall): string {
   if (outcome === 'refused') return `got the reply "${reason}"`;
+  if (outcome === 'empty') return 'got undefined, because the handler returned nothing';
   if (outcome === 'late') return 'timed out before the reply arrived';
   return (outcome === 'timed-out' ? 'timed out' : 'got no reply') + (DROP_REASONS[reason] ?? '');
 }
@@ -32,7 +33,7 @@ const sumCounts = (calls: readonly FailedCall[]): number =>
 
 /** A sort key that puts timeouts last, because they are often just caused by injected faults. */
 const isTimeout = ([call]: readonly FailedCall[]): number =>
-  Number(call?.outcome !== 'late' && call?.outcome !== 'refused');
+  Number(call?.outcome === 'timed-out' || call?.outcome === 'unanswered');
 
 /**
  * Groups calls by method, outcome and source line. The list starts with the largest group for each
@@ -77,9 +78,12 @@ function groupLines(group: CallGroup, { width, dim }: TerminalStyle): string[] {
 export function stallLines(calls: readonly FailedCall[], style: TerminalStyle): string[] {
   const groups = groupCalls(calls);
   if (groups.length === 0) return [];
+  // A handler may return nothing on purpose.
+  const hasEmpty = calls.some(({ outcome }) => outcome === 'empty');
+  const title = hasEmpty ? 'Calls that failed or got no value' : 'Calls that failed';
   const rest = sumCounts(groups.slice(MAX_GROUPS).flat());
   return [
-    `  Calls that failed${rest > 0 ? ` (${rest} more not shown)` : ''}:`,
+    `  ${title}${rest > 0 ? ` (${rest} more not shown)` : ''}:`,
     ...groups.slice(0, MAX_GROUPS).flatMap((group) => groupLines(group, style)),
   ];
 }

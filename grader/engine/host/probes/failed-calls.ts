@@ -1,4 +1,4 @@
-/** Tracks the calls that were refused, timed out, or got a late reply. Runs in the sandbox. */
+/** Tracks the calls that were refused, timed out, or got a late or empty reply. */
 import {
   describeMessage,
   nameEvent,
@@ -41,7 +41,7 @@ export class FailedCalls {
     if (event.type === 'send' && !event.forged) this.#observeSend(event, origin);
     if (event.type === 'drop') {
       const call = this.#byMessage.get(event.id);
-      if (call && call.outcome !== 'refused') call.reason = event.why;
+      if (call && call.outcome !== 'refused' && call.outcome !== 'empty') call.reason = event.why;
     }
     if (event.type !== 'deliver' || !isReply(event.message)) return;
     const call = this.#calls.get(toCallKey(event.node, event.from, event.message));
@@ -51,7 +51,9 @@ export class FailedCalls {
       return;
     }
     const refusal = this.#kit.labels.describeRefusal?.(event.message);
-    [call.outcome, call.reason] = refusal ? ['refused', refusal] : ['succeeded', ''];
+    const isEmpty = isFields(event.message) && event.message['isVoid'] === true;
+    call.outcome = isEmpty ? 'empty' : refusal ? 'refused' : 'succeeded';
+    call.reason = isEmpty ? '' : (refusal ?? '');
   }
 
   #observeSend(request: EventOf<'send'>, origin: Error | undefined): void {

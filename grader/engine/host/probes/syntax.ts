@@ -22,3 +22,11 @@ export function listBoundNames(pattern: AnyNode | null): string[] {
   if (pattern?.type === 'ObjectPattern') return pattern.properties.flatMap(listBoundNames);
   return pattern?.type === 'ArrayPattern' ? pattern.elements.flatMap(listBoundNames) : [];
 }
+
+/** Whether `child` is a part of `node` that may run many times: a loop's body, or a callback's. */
+export function isRepeatedPart(node: AnyNode, child: AnyNode | undefined): boolean {
+  if (!child) return false;
+  if (node.type === 'ForStatement') return child !== node.init;
+  if (node.type === 'ForOfStatement' || node.type === 'ForInStatement') return child === node.body;
+  return node.type === 'WhileStatement' || node.type === 'DoWhileStatement' || isFunction(node);
+}

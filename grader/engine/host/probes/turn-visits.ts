@@ -1,6 +1,8 @@
 /** Collects the probes that ran in one *turn* (one node's handling of one event), call by call. */
 import { groupBy } from '../../../util/group-by.ts';
 import type { Call } from './code-probes.ts';
+import { LoopIterations } from './loop-iterations.ts';
+import { isPrimitive, previewValues } from './preview-value.ts';
 import { encodeBranch, OTHER_CALLS, type SiteVisit, MAX_VALUES } from '../../protocol/recording.ts';
 
 /** A site's first 8 executions in a call are inspected, and up to 3 of their values are kept. */
@@ -17,6 +19,7 @@ export class TurnVisits {
   /** The inspected calls of each function, and the call of each function that ran last. */
   readonly #inspected = new Map<number, Set<number>>();
   readonly #latest = new Map<number, number>();
+  readonly #iterations = new Map<number, LoopIterations>();
 
   get all(): readonly Visit[] {
     return this.#visits;
@@ -47,17 +50,25 @@ export class TurnVisits {
     return visit;
   }
 
-  /** Counts an execution of a site. `preview` formats its values, if it has any. */
-  add(call: Call | undefined, site: number, preview?: () => string, outcome?: boolean): Visit {
+  /** Counts an execution of a site. `values` and `outcome` are those of `ProbeListener.visit`. */
+  add(call: Call | undefined, site: number, values?: readonly unknown[], outcome?: boolean): Visit {
     const visit = this.#find(this.#admit(call), site);
     visit.count++;
     // Bit flags: 1 if the condition was ever true, 2 if it was ever false.
     const outcomes = visit.outcomes | (outcome === undefined ? 0 : outcome ? 1 : 2);
-    const hasRoom = visit.count <= MAX_PREVIEWS && visit.values.length < MAX_VALUES;
-    // Always record the values when a condition has a new outcome, as on a loop's last iteration.
-    if (preview && visit.call !== OTHER_CALLS && (hasRoom || outcomes !== visit.outcomes)) {
-      const text = preview();
-      if (visit.values.at(-1) !== text) visit.values.push(text);
+    if (visit.call !== OTHER_CALLS) {
+      // Always record the values when a condition has a new outcome, as on a loop's last iteration.
+      const isNewOutcome = outcomes !== visit.outcomes;
+      const isInspected = isNewOutcome || visit.count <= MAX_PREVIEWS;
+      const text = values && isInspected ? previewValues(values, outcome) : undefined;
+      const hasRoom = isNewOutcome || visit.values.length < MAX_VALUES;
+      if (text !== undefined && hasRoom && visit.values.at(-1) !== text) visit.values.push(text);
+
+      const iterations = this.#iterations.get(visit.call) ?? new LoopIterations();
+      this.#iterations.set(visit.call, iterations);
+      // A primitive can't change, so its preview can wait until it turns out to be needed.
+      const canWait = text === undefined && values?.every(isPrimitive);
+      iterations.add(site, canWait && values ? () => previewValues(values, outcome) : text);
     }
     visit.outcomes = outcomes;
     return visit;
@@ -68,6 +79,10 @@ export class TurnVisits {
    * rest are only counted, which keeps recordings small.
    */
   compact(wanted: ReadonlySet<number>): void {
+    for (const [call, iterations] of this.#iterations)
+      for (const [site, values] of iterations.listValues())
+        this.#find(call, site).iterations = values;
+
     const dropped = new Set<number>();
     for (const calls of this.#inspected.values()) {
       if (calls.size <= MAX_VALUES) continue;

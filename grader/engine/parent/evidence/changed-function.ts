@@ -5,16 +5,12 @@
  */
 import { groupBy } from '../../../util/group-by.ts';
 import type { ChangedLines, CodeChanges } from './code-changes.ts';
-import { listFunctionRuns, type CallRun, type FunctionRun } from './function-runs.ts';
+import { listFunctionRuns, type FunctionRun } from './function-runs.ts';
 import type { Recording, Turn } from '../../protocol/recording.ts';
-
-/** `main` has only the call to show. */
-type ChangedFunction = { readonly turn: Turn; readonly main: FunctionRun };
 
 type ChangedCall = {
   readonly turn: Turn;
   readonly run: FunctionRun;
-  readonly call: CallRun;
   readonly changed: ChangedLines;
 };
 
@@ -26,8 +22,8 @@ function countNewLines(calls: readonly ChangedCall[]): number {
   const count = (kind: keyof ChangedLines): number =>
     new Set(
       calls
-        .flatMap(({ call, changed }) => call.lines.filter(({ line }) => changed[kind].has(line)))
-        .map(({ line, statementLine }) => statementLine ?? line),
+        .flatMap(({ run, changed }) => run.lines.filter(({ line }) => changed[kind].has(line)))
+        .map(({ statementLine }) => statementLine),
     ).size;
   return count('added') + ADJACENT_WEIGHT * count('adjacent');
 }
@@ -39,38 +35,32 @@ const findBest = <T>(items: readonly T[], computeScore: (item: T) => number): T 
     .filter(({ score }) => score > 0)
     .toSorted((a, b) => b.score - a.score)[0]?.item;
 
-function markNewLines({ turn, run, call, changed }: ChangedCall): ChangedFunction {
+function markNewLines({ turn, run, changed }: ChangedCall): ChangedCall {
   // A line that was moved or shortened is only `adjacent`, like the neighbors of a deleted one.
-  const hasAdded = call.lines.some(({ line }) => changed.added.has(line));
+  const hasAdded = run.lines.some(({ line }) => changed.added.has(line));
   const edited = hasAdded ? changed.added : changed.adjacent;
-  const lines = call.lines.map((ran) => ({ ...ran, isNew: edited.has(ran.line) }));
-  return { turn, main: { ...run, calls: [{ ...call, lines }] } };
+  const lines = run.lines.map((ran) => ({ ...ran, isNew: edited.has(ran.line) }));
+  return { turn, run: { ...run, lines }, changed };
 }
 
 /**
  * Finds the function with the most new lines that ran, and the call that ran most of them.
  * @param turns the recording's turns, most relevant first, which decides any ties
- * @param shown the functions that the report already shows, which are the last choice
  */
 export function findChangedFunction(
   recording: Recording,
   turns: readonly Turn[],
   changes: CodeChanges,
-  shown: readonly FunctionRun[],
-): ChangedFunction | undefined {
+): ChangedCall | undefined {
   const changedLines = recording.functions.map((func) => changes.findChangedLines(func));
   const calls = turns.flatMap((turn) =>
     listFunctionRuns(recording, turn).flatMap((run): ChangedCall[] => {
       const changed = changedLines[run.funcIndex];
-      return changed ? run.calls.map((call) => ({ turn, run, call, changed })) : [];
+      return changed ? [{ turn, run, changed }] : [];
     }),
   );
 
-  const byFunction = [...groupBy(calls, ({ run }) => run.funcIndex).values()];
-  const others = byFunction.filter(([{ run }]) =>
-    shown.every(({ funcIndex }) => funcIndex !== run.funcIndex),
-  );
-  const chosen = findBest(others, countNewLines) ?? findBest(byFunction, countNewLines);
+  const chosen = findBest([...groupBy(calls, ({ run }) => run.funcIndex).values()], countNewLines);
   const best = findBest(chosen ?? [], (call) => countNewLines([call]));
   return best && markNewLines(best);
 }

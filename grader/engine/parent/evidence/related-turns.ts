@@ -82,27 +82,24 @@ export function relateTurns(
   add('cited', all.filter(hasEffect('bug')));
   add('cited', findCited(violation.proof.filter(({ isFocus }) => isFocus)));
 
-  const hasStalled = isStall(recording, violation);
-  if (hasStalled) {
+  if (isStall(recording, violation)) {
     const refusal = findRepeatedRefusal(recording, violation);
     const refuser = all.filter(({ effects }) =>
       effects.some(({ event }) => event === refusal?.event),
     );
     // A routine refusal is more likely to be mishandled than wrong, so the stalled node goes first.
     if (!refusal?.isRoutine) add('refuser', refuser);
+    // A row without an event only gives context, such as a healthy node's last work.
+    add('cited', findCited(violation.proof.filter(({ event }) => event)).toReversed());
     add('latest', findStalledTurns(recording, violation));
     add('refuser', refuser);
-  }
-
-  // In a stall, a row without an event only gives context, such as a healthy node's last work.
-  const cited = hasStalled
-    ? findCited(violation.proof.filter(({ event }) => event)).toReversed()
-    : listCitedTurns(recording, violation);
-  const blamedFirst = [...cited.filter(isBlamed), ...cited];
-  // A client usually just passes on the result that a reply contained.
-  if (!hasStalled)
+  } else {
+    const cited = listCitedTurns(recording, violation);
+    const blamedFirst = [...cited.filter(isBlamed), ...cited];
+    // A client usually just passes on the result that a reply contained.
     add('sender', blamedFirst.slice(0, 1).filter(hasEffect('return')).flatMap(findSender));
-  add('cited', blamedFirst);
+    add('cited', blamedFirst);
+  }
 
   const resumed = [...related.keys()].flatMap(({ resumes = [] }) => resumes);
   add(

@@ -1,6 +1,5 @@
 /** Lists the student's functions that ran in a failure. It never guesses which one has the bug. */
 import type { FailureDetails } from '../score/score.ts';
-import type { FunctionRun } from '../evidence/function-runs.ts';
 
 export type InvolvedFunction = {
   readonly name: string;
@@ -8,13 +7,9 @@ export type InvolvedFunction = {
   readonly line: number;
 };
 
-/** Sorts the helpers that changed some state first, and those without parameters last. */
-const rankHelper = ({ writes, parameters }: FunctionRun): number =>
-  writes.length > 0 ? 0 : parameters.length > 0 ? 1 : 2;
-
 /**
  * Each function is listed once. Those that threw, hung or caused an event of the proof come first.
- * Their helpers follow, starting with the ones that changed some state.
+ * The others follow, unless they only passed a call on.
  */
 export function listInvolvedFunctions(failure: FailureDetails): InvolvedFunction[] {
   const { places, code = [], evidenceLines = [], failedCalls = [] } = failure;
@@ -23,12 +18,9 @@ export function listInvolvedFunctions(failure: FailureDetails): InvolvedFunction
     ...(frames.length > 0
       ? frames
       : places.map((place) => ({ ...place, name: place.name.split('.').at(-1) ?? '' }))),
-    ...code.flatMap(({ main }) => main ?? []),
     ...evidenceLines.toReversed().map((cited) => ({ ...cited, name: cited.functionName })),
     ...failedCalls.flatMap(({ location }) => location ?? []),
-    ...code.flatMap(({ helpers }) =>
-      helpers.filter((run) => !run.isWrapper).toSorted((a, b) => rankHelper(a) - rankHelper(b)),
-    ),
+    ...code.flatMap(({ runs }) => runs.filter(({ isWrapper }) => !isWrapper)),
   ];
   return all
     .filter(

@@ -40,6 +40,10 @@ export function isUnimplementedPart(score: PartScore, parts: readonly PartScore[
 export const listUnimplementedParts = (parts: readonly PartScore[]): ReadonlySet<string> =>
   new Set(parts.filter((score) => isUnimplementedPart(score, parts)).map(({ part }) => part.id));
 
+/** Whether a scenario failed in a part that the student has started. */
+export const hasFailureToFix = (parts: readonly PartScore[]): boolean =>
+  parts.some((one) => !isUnimplementedPart(one, parts) && one.rows.some(hasFailed));
+
 /** Whether hangs ended grading before this part had a score. */
 export const isUnfinished = (
   { id }: Part,

@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import { groupBy } from '../../../util/group-by.ts';
 import { joinNames } from '../../../kit/values.ts';
 import type { SubmissionBundle } from '../bundle/bundle-submission.ts';
 import { BundleSyntax } from '../bundle/bundle-syntax.ts';
@@ -137,19 +138,22 @@ export const describeAbsentLabs = (absent: readonly Lab[]): string[] =>
       `so it ran on the reference ${formatLabNames([id])}.`,
   );
 
-/** Explains why some parts ran on the reference solution, with one message per missing step. */
+/**
+ * Explains why some parts ran on the reference solution, in one line for all the parts that lack
+ * the same steps.
+ */
 export function describeMissingSteps(
   byPart: ReadonlyMap<Part, readonly MissingStep[]>,
   parts: readonly Part[],
 ): string[] {
-  const missingSteps = new Set(parts.flatMap((part) => byPart.get(part) ?? []));
-  return [...missingSteps].map((missing) => {
-    const ids = parts.filter((part) => byPart.get(part)?.includes(missing)).map(({ id }) => id);
-    const { lab, step, place } = missing;
-    const labName = formatLabNames([lab.id]);
-    const partNames = `part${ids.length === 1 ? '' : 's'} ${joinNames(ids)}`;
-    const result = `so ${partNames} ran on the reference ${labName}.`;
-    const where = place ? ` (${place.file}:${place.line})` : '';
-    return `Step ${step} of your ${labName} is not written yet${where}, ${result}`;
+  const nameStep = ({ lab, step, place }: MissingStep): string =>
+    `${lab.id}${step.toLowerCase()}${place ? ` (${path.basename(place.file)}:${place.line})` : ''}`;
+  const nameSteps = (part: Part): string => joinNames((byPart.get(part) ?? []).map(nameStep));
+  const groups = groupBy(parts.filter(nameSteps), nameSteps);
+  return [...groups].map(([steps, group]) => {
+    const labs = formatLabNames((byPart.get(group[0]) ?? []).map(({ lab }) => lab.id));
+    const names = `Part${group.length === 1 ? '' : 's'} ${joinNames(group.map(({ id }) => id))} ran`;
+    const subject = group.length === parts.length ? 'Graded' : names;
+    return `${subject} on the reference ${labs}. Not written yet: ${steps}.`;
   });
 }

@@ -79,7 +79,8 @@ function checkPutResult(
     `${did}`;
   context.report('put-is-idempotent', node, text, [
     ...(first ? [citeEntry(first)] : []),
-    citeEntry(entry),
+    // A resubmission gets an entry too, which could be mistaken for a second transfer.
+    citeEntry(entry, first && !balanceError ? ', and moves no money' : ''),
   ]);
 }
 

@@ -240,8 +240,8 @@ export function isExecutionResult(server: BankLedger, { memo }: Call, value: Pla
 export const keepEnds = <T>(all: readonly T[]): T[] =>
   all.filter((_, i) => i < 2 || i === all.length - 1);
 
-export const citeEntry = ({ event, receipt, method, memo }: LedgerEntry): Evidence =>
-  cite(event, `saves ledger entry ${receipt}: ${method} ${memo}`);
+export const citeEntry = ({ event, receipt, method, memo }: LedgerEntry, remark = ''): Evidence =>
+  cite(event, `saves ledger entry ${receipt}: ${method} ${memo}${remark}`);
 
 const citeReply = ({ event, to, id }: SentReply, value: Plain): Evidence =>
   cite(event, `sends ${to} a reply with ID ${id}: ok ${toText(value)}`);

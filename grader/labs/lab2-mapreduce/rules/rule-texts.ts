@@ -170,8 +170,8 @@ const table = [
     judgesSpeed: true,
     note: `${NOTE}#execute-again`,
     question:
-      'Which task is `runJob` still waiting for? Trace it from the coordinator to a worker and ' +
-      'back. Where does it get stuck?',
+      "What is `runJob` still waiting for? If it's a task, trace it from the coordinator to a " +
+      'worker and back. Where does it get stuck?',
   },
 ] as const satisfies readonly Rule[];
 

@@ -1,6 +1,7 @@
 /** The API for Lab 4's scenarios, imported as `#kit/lab4`. */
 import { RAFT_REFUSALS } from '#kit/lab3';
 import { findMissingField } from '../rules/wire/wire-rules.ts';
+import { countServers } from '../../../kit/count-servers.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
 import { hasFinalCheck } from '../../../kit/scenario.ts';
@@ -113,5 +114,6 @@ export const kit: LabKit = {
   findMissingField,
   labels,
   findStates,
+  describeCluster: countServers,
   lowerLayer,
 };

@@ -20,7 +20,6 @@ import type {
   InvolvedState,
 } from '../../../kit/state-changes.ts';
 import { isFields } from '../../../kit/values.ts';
-import { formatStep } from './labels.ts';
 import { parseStep, parseStepReply } from './wire.ts';
 
 /** Violations of these rules don't depend on which group has the shard. */
@@ -48,7 +47,8 @@ const createShardState = (shard: Shard, needsMove: boolean): InvolvedState => ({
     const step = request && parseStep(request.message);
     // A shard's initial, empty install is irrelevant to a transaction.
     if (needsMove && step?.args.state === null) return undefined;
-    return step?.args.shard === shard ? `replies ok to ${formatStep(step)}` : undefined;
+    if (step?.args.shard !== shard) return undefined;
+    return `replies ok to ${step.method} for configuration ${step.args.num}`;
   },
 });
 

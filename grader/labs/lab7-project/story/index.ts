@@ -1,5 +1,6 @@
 /** The API for writing Lab 7 scenarios. */
 import { defaultMessageName } from '#harness';
+import { countServers } from '../../../kit/count-servers.ts';
 import type { LabKit } from '../../../kit/lab-kit.ts';
 import { createDefineScenario } from '../../../kit/own-test.ts';
 import { lab7Rules } from '../rules/index.ts';
@@ -29,4 +30,5 @@ export const kit: LabKit = {
   createMessageNamer: () => defaultMessageName,
   labels,
   findStates,
+  describeCluster: countServers,
 };

@@ -20,5 +20,5 @@ export function findRecentChange(
   const violation = shownRun(failure)?.violation;
   if (!recording || !violation) return undefined;
   const changes = compareWithLastPass(versions, evidence)(steps[0] ?? '');
-  return changes && selectChangedCode(recording, violation, changes)?.main;
+  return changes && selectChangedCode(recording, violation, changes)?.runs[0];
 }

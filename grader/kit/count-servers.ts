@@ -1,0 +1,11 @@
+import type { Plain } from '#harness';
+import { isFields } from './values.ts';
+
+/** Says how long the lists of `servers` in these roles are, such as "5 servers", unless it's one. */
+export function countServers(roles: readonly Plain[]): string | undefined {
+  const sizes = roles.flatMap((role) =>
+    isFields(role) && Array.isArray(role['servers']) ? [role['servers'].length] : [],
+  );
+  if (sizes.every((size) => size === 1)) return undefined;
+  return `${[...new Set(sizes)].toSorted((a, b) => a - b).join(' or ')} servers`;
+}
