@@ -14,7 +14,7 @@ type Candidate = {
 
 const listRuns = ({ frames, runs }: CodeExcerpt): FunctionRun[] => [...frames, ...runs];
 
-const toPlace = ({ run, line }: Candidate): string => `${run.funcIndex}:${line.line}`;
+const toPlace = ({ run, line }: Candidate): string => `${run.file}:${line.line}`;
 
 const keepFirstOfPlace = (candidates: readonly Candidate[]): Candidate[] =>
   [...groupBy(candidates, toPlace).values()].map(([first]) => first);
@@ -34,7 +34,7 @@ function listEventLines(
 /** Whether the line threw, called the code that threw, or wrote the field that it used. */
 const isCause = ({ excerpt: { frames, origin }, run, line }: Candidate): boolean =>
   frames.includes(run)
-    ? line.line === run.line
+    ? line.line === run.line && (run === frames[0] || run.lines.length > 1)
     : origin?.funcIndex === run.funcIndex && origin.line === line.line;
 
 /**
@@ -67,7 +67,7 @@ export function reportCodeLines(
   for (const { excerpt, run, line } of listCandidates(excerpts, isComplete)) {
     if (chosen.has(line)) continue;
     const title = titleLines(run, style, true, describeCaller(excerpt.frames, run));
-    const rows = [...title, ...chosenLines(run, new Set([...chosen, line]), style)];
+    const rows = [...title, ...chosenLines(run, new Set([...chosen, line]), style, true)];
     const headingRows = isShown(excerpt) ? 0 : headingLines(excerpt, style).length;
     const cost = headingRows + rows.length - (rowsByRun.get(run)?.length ?? 0);
     if (cost > room) continue;

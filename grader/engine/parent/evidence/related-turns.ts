@@ -89,10 +89,16 @@ export function relateTurns(
     );
     // A routine refusal is more likely to be mishandled than wrong, so the stalled node goes first.
     if (!refusal?.isRoutine) add('refuser', refuser);
-    // A row without an event only gives context, such as a healthy node's last work.
-    add('cited', findCited(violation.proof.filter(({ event }) => event)).toReversed());
+    // A row without an event only gives context, such as a healthy node's last work. So does
+    // another node's event, and the answer that revealed the stall.
+    const cited = findCited(violation.proof.filter(({ event }) => event)).toReversed();
+    add(
+      'cited',
+      cited.filter((turn) => isBlamed(turn) && !hasEffect('return')(turn)),
+    );
     add('latest', findStalledTurns(recording, violation));
     add('refuser', refuser);
+    add('cited', cited);
   } else {
     const cited = listCitedTurns(recording, violation);
     const blamedFirst = [...cited.filter(isBlamed), ...cited];

@@ -154,6 +154,6 @@ export function describeMissingSteps(
     const labs = formatLabNames((byPart.get(group[0]) ?? []).map(({ lab }) => lab.id));
     const names = `Part${group.length === 1 ? '' : 's'} ${joinNames(group.map(({ id }) => id))} ran`;
     const subject = group.length === parts.length ? 'Graded' : names;
-    return `${subject} on the reference ${labs}. Not written yet: ${steps}.`;
+    return `${subject} on the reference ${labs}. To do: ${steps}.`;
   });
 }
