@@ -37,8 +37,14 @@ export function keepSharedErrors(
   return lenient.filter((error) => places.has(locate(error)));
 }
 
-function rewordMessage(message: string): string {
+/** For a `#private` field, the compiler doesn't name the option that rejects `undefined`. */
+const OPTIONAL_FIELD_HINT =
+  "With exactOptionalPropertyTypes, a field's `?` doesn't allow it: add `| undefined` to its type.";
+
+function rewordMessage(message: string, source = ''): string {
   const text = message.replace(COMPILER_HINT, '');
+  if (text.startsWith("Type 'undefined' is not") && /\.#\w+ = /.test(source))
+    return `${text} ${OPTIONAL_FIELD_HINT}`;
   return PROMISE_AS_VALUE.test(text) ? `${text} Is an await missing?` : text;
 }
 
@@ -53,7 +59,7 @@ export function toTypeErrors(
     .toSorted((a, b) => Number(isAboutStrictness(a.code)) - Number(isAboutStrictness(b.code)))
     .map(({ file, line, column, message }) =>
       addSource(
-        { file, line, column, message: rewordMessage(message) },
+        { file, line, column, message: rewordMessage(message, linesByFile.get(file)?.[line - 1]) },
         linesByFile.get(file) ?? [],
       ),
     );

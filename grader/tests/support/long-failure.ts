@@ -15,21 +15,23 @@ const repeat = <T>(length: number, create: (index: number) => T): T[] =>
 
 function createFailure(rule: string, { words, events, lines, frames, faults }: FailureSizes) {
   const text = (name: string): string => `${name} ${'word '.repeat(words)}ends.`;
-  const ran = repeat(lines, (i) => ({ line: 10 + i, text: text('code'), values: text('value') }));
-  const createRun = (name: string, body: readonly object[] = ran) => ({
-    name,
-    file: FILE,
-    line: 10,
-    callCount: 1,
-    parameters: [],
-    results: [],
-    writes: [{ name: 'this.field', values: ['1'] }],
-    lines: body,
-    calls: [{ parameters: [], lines: body }],
-  });
-  const excerpt = { node: 'c1', at: 1, event: text('event'), frames: [], helpers: [] };
+  let funcIndex = 0;
+  const createRun = (name: string) => {
+    const first = 10 + 100 * funcIndex;
+    const ran = repeat(lines, (i) => ({
+      line: first + i,
+      text: text('code'),
+      values: text('value'),
+      // The functions that are created first ran last, and their first lines last of all.
+      order: -first - i,
+      isDeciding: true,
+      needsValues: true,
+    }));
+    return { name, file: FILE, funcIndex: funcIndex++, line: first, parameters: [], lines: ran };
+  };
+  const excerpt = { node: 'c1', at: 1, event: text('event'), frames: [] };
   const stack = repeat(frames, (i) => createRun(`function${i}`));
-  const first = frames > 0 ? { frames: stack } : { main: createRun('function0') };
+  const runs = repeat(lines, (i) => createRun(`function${frames + i}`));
   const proof = repeat(events, (at) => ({ at, node: 'c1', text: text(`event${at}`) }));
   const tail = repeat(events, (at) => ({ type: 'say', at, node: 'c1', text: text(`print${at}`) }));
   const call = { outcome: 'timed-out', reason: '', node: 'c1', to: 'bank', count: 2, at: 1 };
@@ -41,8 +43,8 @@ function createFailure(rule: string, { words, events, lines, frames, faults }: F
     scriptFaults: repeat(faults, (i) => ({ kind: 'crash', fault: text(`crash ${i}`) })),
     failedCalls: repeat(faults, (i) => ({ ...call, method: `Method${i}`, text: text('call') })),
     code: [
-      { ...excerpt, ...first, helpers: repeat(lines, (i) => createRun(`helper${i}`)) },
-      { ...excerpt, relation: 'sender', main: createRun('sender') },
+      { ...excerpt, frames: stack, runs },
+      { ...excerpt, relation: 'sender', runs: [createRun('sender')] },
     ],
   };
 }

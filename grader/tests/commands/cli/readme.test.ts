@@ -34,7 +34,7 @@ test("the report in note 00 and the README is what a student's commands print", 
   const note = NOTE.replace(printed, () => report);
   expect(readRecorded(NOTE_FILE, note), OUTDATED).toBe(note);
 
-  const [opening] = /^✗ at-most-once[^]*?(?=\n {2}The code)/m.exec(report);
+  const [opening] = /^✗ at-most-once[^]*?(?=\n {2}Code that)/m.exec(report);
   const readme = README.replace(/(?<=```text\n)[^]*?(?=```)/, () => opening);
   expect(readRecorded('README.md', readme), OUTDATED).toBe(readme);
 });

@@ -27,7 +27,7 @@ const RETRYING_CLIENT = `export const createClient = (env) => ({
   },
 });`;
 
-/** Like the editor's report, this one quotes no code, and names files without their folder. */
+/** The page shows a diagram in place of the code. Like the editor, it omits the files' folder. */
 function omitCode({ evidenceLines, ...failure }) {
   const shorten = (key, value) => (key === 'file' ? path.basename(value) : value);
   const places = JSON.parse(JSON.stringify(evidenceLines, shorten));

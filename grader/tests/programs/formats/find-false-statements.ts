@@ -3,7 +3,6 @@
  * on purpose, and shares no code with the functions that describe faults and choose excerpts.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { formatValues } from '../../../engine/parent/evidence/turn-listing.ts';
 import { listShownCases, shownRun } from '../../../engine/parent/score/shown-run.ts';
 import { faultLines } from '../../../formats/text/fault-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
@@ -104,34 +103,42 @@ function checkFaults(faults, events) {
 }
 
 /** Whether some call in the turn had these arguments and these values. */
-function isOneCall({ parameters, lines }, funcIndex, { visits }, { sites }) {
+function isOneCall({ funcIndex, parameters, lines }, { visits }, { sites }) {
   const own = visits.filter(({ site }) => sites[site].funcIndex === funcIndex);
   return [...new Set(own.map(({ call }) => call))].some((id) => {
     const ofCall = own.filter(({ call }) => call === id).map((one) => [sites[one.site], one]);
-    const hasArgument = ({ name, values }) =>
+    const hasArgument = (text) =>
       ofCall.some(
-        ([{ kind, label }, visit]) =>
-          kind === 'parameter' &&
-          label === name &&
-          values.every((value) => visit.values.includes(value)),
+        ([{ kind, label }, { values }]) =>
+          kind === 'parameter' && text === `${label} = ${values[0]}`,
       );
-    const inBody = ofCall.filter(([{ kind }]) => kind !== 'parameter' && kind !== 'enter');
-    const hasValues = ({ line, values }) =>
-      values === formatValues(inBody.filter(([site]) => site.line === line));
+    // No data may be left once the call's own labels and values are removed.
+    const hasValues = ({ line, values: shown }) => {
+      const recorded = ofCall
+        .filter(([site]) => site.line === line)
+        .flatMap(([{ label = '' }, { values, iterations = [] }]) => [
+          label,
+          ...values,
+          ...iterations,
+        ])
+        .filter(Boolean)
+        .toSorted((a, b) => b.length - a.length);
+      const rest = recorded.reduce(
+        (text, value) => text.replaceAll(value, ''),
+        shown.replace(/ \(one of \d+ tests\)$/, ''),
+      );
+      return !/\d|true|false|"/.test(rest);
+    };
     return parameters.every(hasArgument) && lines.every(hasValues);
   });
 }
 
 function checkExcerpts(excerpts, recording) {
-  return excerpts.flatMap(({ node, at, main, helpers }) => {
+  return excerpts.flatMap(({ node, at, runs }) => {
     const turns = recording.turns.filter((turn) => turn.node === node && turn.at === at);
-    return [main ?? [], helpers]
-      .flat()
-      .flatMap(({ name, funcIndex, calls }) =>
-        calls.every((call) => turns.some((turn) => isOneCall(call, funcIndex, turn, recording)))
-          ? []
-          : `the excerpt of ${name} at ${at} ms mixes calls`,
-      );
+    return runs
+      .filter((run) => !turns.some((turn) => isOneCall(run, turn, recording)))
+      .map(({ name }) => `the excerpt of ${name} at ${at} ms mixes calls`);
   });
 }
 

@@ -185,9 +185,23 @@ test('a passing part gets only one second look while another is unfinished', () 
       { steps: ['A1'], verdict: 'pass' },
       { steps: ['B1'], verdict },
     ] as GradedScenario[];
-    return chooseSecondLookParts({ lab, rows, target: { lab }, completed }, green);
+    return chooseSecondLookParts({ lab, rows, parts: [], target: { lab }, completed }, green);
   };
   expect([choose('pass'), choose('fail'), choose('fail', lab.parts)]).toEqual([['A'], [], ['A']]);
+});
+
+test('a grade with a failure to fix gets no second look, even at a part that it completed', () => {
+  const [a, b] = lab.parts;
+  const choose = (verdict: string): string[] => {
+    const rows = [
+      { steps: ['A1'], verdict: 'pass' },
+      { steps: ['B1'], verdict },
+    ];
+    const parts = [a, b].map((part, i) => ({ part, rows: [rows[i]] }));
+    const graded = { lab, rows, parts, target: { lab }, completed: [a] };
+    return chooseSecondLookParts(graded, [{ part: a, isNew: true }]);
+  };
+  expect([choose('not-started'), choose('fail')]).toEqual([['A'], []]);
 });
 
 test('a recheck includes an earlier step that failed last time', () => {

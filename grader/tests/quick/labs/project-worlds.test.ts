@@ -98,7 +98,7 @@ test('a proof follows the missed value, not what the failing cas writes', async 
   if (!violation) throw new Error('the run has passed');
   const rows = addLastChanges(violation, events, kit).proof.map(({ text }) => text);
   expect(rows.filter((text) => text.endsWith(')') && !text.startsWith('a client calls'))).toEqual([
-    'saves cell (this overwrites data that contained "tea")',
+    'saves cell cell (this overwrites data that contained "tea")',
   ]);
 });
 
@@ -113,6 +113,6 @@ test('a proof focuses on the save that lost a value, and the request that caused
   const focus = addLastChanges(violation, events, kit).proof.filter(({ isFocus }) => isFocus);
   expect(focus.map(({ text }) => text)).toEqual([
     expect.stringMatching(/^sends "Accept /),
-    expect.stringMatching(/^saves acceptor x \(this overwrites/),
+    expect.stringMatching(/^saves cell acceptor x \(this overwrites/),
   ]);
 });

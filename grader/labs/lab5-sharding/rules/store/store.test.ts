@@ -37,9 +37,9 @@ describe("Lab 4's rules across several groups", () => {
     complete(run.wait(1), 'c2', 'g2', append('v2.', 'a'), null, 'y 1');
     expect(run.brokenRules).toEqual(['no-lost-update']);
     expect(run.violations[0]?.proof.map(({ text }) => text)).toEqual([
-      expect.stringMatching(/v1.*, answered by g1$/),
+      expect.stringMatching(/via g1: .*v1/),
       expect.stringMatching(/^replies ok to append a v2/),
-      expect.stringMatching(/v2.*, answered by g2$/),
+      expect.stringMatching(/via g2: .*v2/),
     ]);
   });
 

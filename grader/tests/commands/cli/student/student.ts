@@ -112,7 +112,7 @@ export class Student {
         !new RegExp(`${id}|(So far, step|don't pass yet)[^.]* (${steps.join('|')})`).test(out),
     );
     // The table names a part's first failures, and counts the rest.
-    const counted = [...out.matchAll(/… and (\d+) more, which --verbose lists/g)];
+    const counted = [...out.matchAll(/ and (\d+) more, which --verbose lists/g)];
     expect(unnamed.length, 'a failure goes unmentioned').toBeLessThanOrEqual(
       counted.reduce((sum, [, count]) => sum + Number(count), 0),
     );

@@ -128,9 +128,8 @@ test('parts that need an unwritten step of a dependency run on the reference', a
   const line = text.slice(0, text.indexOf(`todo('B1')`)).split('\n').length;
   const { rows, substitutions = [] } = await gradeOne('3b-agreement');
   expect(rows[0]?.verdict).toBe('pass');
-  expect(substitutions.map((one) => one.replace(/\(.*lab3-raft/, '(…'))).toEqual([
-    `Step B1 of your Lab 3 is not written yet (…/follower.ts:${line}), ` +
-      'so part B ran on the reference Lab 3.',
+  expect(substitutions).toEqual([
+    `Graded on the reference Lab 3. To do: lab3b1 (follower.ts:${line}).`,
   ]);
   // Part A doesn't need step B1, so it runs on the student's Raft.
   expect((await gradeOne('3a-one-vote')).substitutions).toEqual([]);
@@ -138,9 +137,7 @@ test('parts that need an unwritten step of a dependency run on the reference', a
 
 test('a missing challenge function is detected without a todo', async () => {
   const { substitutions } = await gradeOne('3e-new-reader');
-  expect(substitutions).toEqual([
-    'Step E3 of your Lab 3 is not written yet, so part E ran on the reference Lab 3.',
-  ]);
+  expect(substitutions).toEqual(['Graded on the reference Lab 3. To do: lab3e3.']);
 });
 
 /** Runs `code` on the student's `raft` as it is created. Returns whose labs Part 4D then uses. */

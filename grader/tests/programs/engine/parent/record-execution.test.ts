@@ -19,7 +19,7 @@ import { readSuite } from '../../../../engine/parent/scenarios/suite.ts';
 import { proofCodeLines } from '../../../../formats/text/code-lines.ts';
 import { selectReportCode } from '../../../../engine/parent/evidence/code-excerpts.ts';
 import { codeHintLines } from '../../../../formats/text/code-hint-lines.ts';
-import { reportCodeLines } from '../../../../formats/text/excerpt-lines.ts';
+import { reportCodeLines } from '../../../../formats/text/report-code-lines.ts';
 import { createStyle } from '../../../../formats/text/terminal-style.ts';
 import { view } from '../../../../labs/lab3-raft/view.ts';
 import { findLab, loadKit } from '../../../../labs/run-scenario.ts';
@@ -131,11 +131,11 @@ test('a turn links to the turns that sent its message and began its wait', async
   const { recording, trace, text, code } = await fail(program, '3a-minority');
   const reply = recording.turns.findLast(({ cause }) => cause?.text.includes('granted'));
   const voter = recording.turns[reply?.sender ?? -1];
-  expect(voter?.cause?.text).toContain(`← ${reply?.node}: RequestVote`);
+  expect(voter?.cause?.text).toContain(`receives from ${reply?.node}: RequestVote`);
   expect(reply?.resumes).toEqual([voter?.sender]);
   assert(trace.run.violation);
-  const report = reportCodeLines(code, style);
-  expect(report.join('\n')).toMatch(/^ {4}requestVote, [^]*isMajority\(2, 5\) → true/m);
+  const report = reportCodeLines(code, style, 20);
+  expect(report.join('\n')).toMatch(/^ {4}isMajority, .*\n.*count > 1.*\s+« 2 > 1: true/m);
   expect(report.length).toBeLessThanOrEqual(20);
   const hint = codeHintLines(recording, trace.run.violation, style);
   expect(hint.join('\n')).toContain('count > 1');
@@ -143,8 +143,7 @@ test('a turn links to the turns that sent its message and began its wait', async
   const listFunctions = (lines) =>
     lines.flatMap((line) => /^ {4}(\S.*), \S+:\d+/.exec(line)?.[1] ?? []);
   const [reported, hinted] = [report, hint].map(listFunctions);
-  expect(reported, 'the hint starts with a function that was shortened').toContain(hinted[0]);
-  const events = hint.flatMap((line) => /^ {2}\S.*(, at .*)/.exec(line)?.[1] ?? []);
+  const events = hint.flatMap((line) => /^ {2}\S.*( at \d.*)/.exec(line)?.[1] ?? []);
   expect(events.length).toBeGreaterThan(1);
   expect(events, 'and has each event once').toEqual([...new Set(events)]);
   expect(hinted).toEqual(expect.arrayContaining(reported));
@@ -188,8 +187,8 @@ test.each([
   ];
   const program = await writeRaft('this.votedFor = args.candidateId;', slip.join('\n'));
   const { code, text } = await fail(program, '3a-one-vote');
-  const [top, caller] = reportCodeLines(code, style).join('\n').split('called from');
-  expect(top).toMatch(/The code that threw, .* RequestVote[^]*read, [^]*« index = 20\n/);
+  const [top, caller] = reportCodeLines(code, style, 20).join('\n').split('called from');
+  expect(top).toMatch(/Code that threw at .* RequestVote[^]*read, [^]*« index = 20\n/);
   expect(top).toMatch(/rows\[index\]!\.n;\s+« rows\[index\] = undefined/);
   expect(top).not.toContain('returns');
   expect(caller).toContain('read(i)');

@@ -1,38 +1,7 @@
 import { expect, test } from 'vitest';
-import { World, type BootNode } from '#harness';
-import { addProbes } from '../../../../engine/host/probes/add-probes.ts';
-import { codeProbes, listenToProbes } from '../../../../engine/host/probes/code-probes.ts';
 import { listFunctionRuns } from '../../../../engine/parent/evidence/function-runs.ts';
 import { formatValues, listFunctions } from '../../../../engine/parent/evidence/turn-listing.ts';
-import { TurnRecorder } from '../../../../engine/host/probes/turn-recorder.ts';
-
-const ignore = (): void => {};
-const watchdog = { runBegins: ignore, nameNode: ignore, enterNode: ignore, leaveNode: ignore };
-
-/**
- * Records concurrent calls to a node's methods. `lines` is the methods' source code, which can
- * await a promise named `sleep`.
- */
-async function record(lines: readonly string[], methods: readonly string[]) {
-  const { code, functions, sites } = addProbes(lines.join('\n'), {
-    mappings: lines.map((_, line) => [[0, 0, line, 0]]),
-    files: [{ file: 'own.ts', lines }],
-  });
-  // oxlint-disable-next-line no-implied-eval, no-new-func -- runs the code under test
-  const start = new Function('require', 'sleep', `${code}\nreturn { ${methods.join()} };`);
-  const boot: BootNode = (env) => start(() => ({ codeProbes }), env.sleep(5));
-  const recorder = new TurnRecorder({ maxTurns: 100, keyEvents: [] });
-  const options = { watchdog: recorder.extend(watchdog), observers: [recorder.observe] };
-  const world = new World({ seed: '', ...options });
-  listenToProbes(recorder);
-  await world.run(async () => {
-    world.addNode('n1', boot);
-    world.startNode('n1');
-    await Promise.all(methods.map((method) => world.invoke('n1', method, [])));
-  });
-  listenToProbes(undefined);
-  return { functions, sites, turns: recorder.finish({}).turns };
-}
+import { recordMethods } from '../../../support/record-methods.ts';
 
 const OTHER = 'function other() { return "v1"; }';
 
@@ -68,14 +37,14 @@ test.each([
     [undefined, undefined],
   ],
 ])('a result is attributed only to the line that returned it: %s', async (_, lines, expected) => {
-  const { sites, turns } = await record(lines, ['a', 'b'].slice(0, expected.length));
+  const { sites, turns } = await recordMethods(lines, ['a', 'b'].slice(0, expected.length));
   const answers = turns.flatMap(({ effects }) => effects.filter(({ type }) => type === 'return'));
   expect(answers.map(({ site = -1 }) => sites[site]?.line)).toEqual(expected);
 });
 
 test('a line does not count the runs of its callback as its own', async () => {
   const lines = ['function a() {', 'for (const i of [1, 2])', '[1, 2, 3].some((n) => n < 0); }'];
-  const { sites, turns } = await record(lines, ['a']);
+  const { sites, turns } = await recordMethods(lines, ['a']);
   const visited = (turns[0]?.visits ?? []).flatMap((visit) => {
     const site = sites[visit.site];
     return site?.line === 3 ? [[site, visit] as const] : [];
@@ -91,12 +60,12 @@ test.each([
   ['two calls resume', 'async function a() { await Promise.all([ask("g1"), ask("g3")]); }'],
 ])("a listing has only one call's values if %s", async (_, caller) => {
   const lines = ['async function ask(to) {', 'const reply = await sleep.then(() => to);'];
-  const recording = await record(
+  const recording = await recordMethods(
     [...lines, 'if (to.endsWith("1"))', 'return reply; }', caller],
     ['a'],
   );
   const turn = recording.turns.at(-1);
-  const { calls } = listFunctionRuns(recording, turn).find(({ name }) => name === 'ask');
+  const calls = listFunctionRuns(recording, turn).filter(({ name }) => name === 'ask');
   const listings = listFunctions(recording, { ...turn, effects: [] });
   const shown = [...calls, ...listings.filter(({ name }) => name === 'ask')];
   const groups = shown.map((one) => [...new Set(JSON.stringify(one).match(/g\d/g))]);

@@ -40,9 +40,9 @@ function select(
   const violation = { node: 'n1', at, proof };
   const excerpts = selectReportCode(recording, violation);
   return {
-    helpers: excerpts.map(({ helpers }) => helpers.map(({ name }) => name)),
-    report: excerpts.map(({ main }) => main?.name),
-    hints: [...generateExcerpts(recording, violation)].map(({ main }) => main?.name),
+    functions: excerpts.map(({ runs }) => runs.map(({ name }) => name)),
+    report: excerpts.map(({ runs }) => runs[0]?.name),
+    hints: [...generateExcerpts(recording, violation)].map(({ runs }) => runs[0]?.name),
   };
 }
 
@@ -130,7 +130,10 @@ test('an excerpt lists a helper even if an earlier excerpt ran the same lines', 
     { node: 'n2', name: 'campaign', visits: visiting(1, 0) },
     { node: 'n1', name: 'vote', visits: visiting(2, 0), sender: 1 },
   ];
-  expect(select(steps).helpers).toEqual([['setBallot'], ['setBallot']]);
+  expect(select(steps).functions).toEqual([
+    ['vote', 'setBallot'],
+    ['campaign', 'setBallot'],
+  ]);
 });
 
 test('a stall shows what ran during it, even if earlier code is longer', () => {
@@ -160,19 +163,15 @@ test('the code that sent a result comes before the client that returned it', () 
   expect(select(steps).report).toEqual(['onGet', 'get']);
 });
 
-test.each([
-  { site: { kind: 'return', label: 'returns', isResult: true }, shown: 'heartbeat' },
-  { site: { kind: 'statement', isWrite: true }, shown: 'send' },
-])('a function that only passes on a reply gives way to its caller: %j', ({ site, shown }) => {
-  const sites = [{ kind: 'resume' }, site, { kind: 'resume', funcIndex: 1 }].map((one) => ({
-    funcIndex: 0,
-    line: 1,
-    ...one,
-  }));
-  const visits = visiting(0, 1, 2).map((visit) => ({ ...visit, values: ['{success: false}'] }));
+test('a stall shows the event that it cites before the loop that woke last', () => {
   const steps = [
-    { node: 'n1', name: 'send', visits: [] },
-    { node: 'n1', name: 'heartbeat', visits, cause: { event: 'e', text: 'n1 ← n2' } },
+    { node: 'n1', name: 'overlap', effects: causing('second call', 'send', 0) },
+    { node: 'n2', name: 'work', effects: causing('progress', 'send', 1) },
+    { node: 'n1', name: 'idle' },
   ];
-  expect(select(steps, { sites }).report).toEqual([shown]);
+  const proof = [
+    { node: 'n1', at: 0, event: 'second call' },
+    { node: 'n2', at: 1, event: 'progress' },
+  ];
+  expect(select(steps, { isStuck: true }, 9, proof).report).toEqual(['overlap', 'idle', 'work']);
 });
