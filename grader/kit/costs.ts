@@ -62,7 +62,17 @@ export const formatCostTitle = ({ title, unit }: Cost): string =>
 export const formatCostValue = (value: number): string => value.toLocaleString('en-US');
 
 /** The measured costs of a student's program in one part. */
-export type PartCosts = { readonly part: string; readonly costs: readonly MeasuredCost[] };
+export type PartCosts = {
+  readonly part: string;
+  readonly costs: readonly MeasuredCost[];
+  /** The faults that the program doesn't claim to survive. Known only if the whole part was graded. */
+  readonly unclaimed?: readonly string[] | undefined;
+};
+
+function describeClaims(unclaimed: PartCosts['unclaimed']): string {
+  if (!unclaimed) return 'see your claim.survives';
+  return unclaimed.length === 0 ? 'all faults' : `all but ${unclaimed.join(', ')}`;
+}
 
 export const hasKnownProtocols = ({ known }: Cost): boolean => known !== undefined;
 
@@ -73,20 +83,22 @@ export function compareWithKnown(studentCosts: readonly PartCosts[]): {
 } {
   const comparable = studentCosts.filter(({ costs }) => costs.some(hasKnownProtocols));
   const columns = comparable[0]?.costs.filter(hasKnownProtocols) ?? [];
-  const createRow = (label: string, values: (number | undefined)[], claims = '') => ({
+  const createRow = (label: string, values: (number | undefined)[], claims: string) => ({
     cells: [label, ...values.map((n) => (n === undefined ? '' : formatCostValue(n))), claims],
-    isOwn: claims === '', // Only known protocols' rows list the faults that they tolerate.
   });
-  const studentRows = comparable.map(({ part, costs }) => {
+  const studentRows = comparable.map(({ part, costs, unclaimed }) => {
     const values = columns.map(({ name }) => costs.find((cost) => cost.name === name)?.value);
-    return { part, ...createRow(`${part} yours`, values) };
+    return { part, isOwn: true, ...createRow(`${part} yours`, values, describeClaims(unclaimed)) };
   });
   const knownRows = (columns[0]?.known ?? []).map(({ protocol, part, unclaimed }) => {
     const values = columns.map(
       ({ known }) => known?.find((cost) => cost.protocol === protocol)?.value,
     );
-    const claims = unclaimed.length === 0 ? 'all faults' : `all but ${unclaimed.join(', ')}`;
-    return { part, ...createRow(`${part} ${protocol}`, values, claims) };
+    return {
+      part,
+      isOwn: false,
+      ...createRow(`${part} ${protocol}`, values, describeClaims(unclaimed)),
+    };
   });
   return {
     headings: ['Costs, by part', ...columns.map(formatCostTitle), 'claims'],

@@ -21,9 +21,17 @@ function findBest({ id }: GradedScenario, name: string, record?: CostRecord): nu
   return values.length > 0 ? values.reduce((a, b) => Math.min(a, b)) : undefined;
 }
 
-function comparisonLines(measured: readonly GradedScenario[], style: TerminalStyle): string[] {
+/** Lists the faults that a program leaves unclaimed, if all of the part's scenarios can tell. */
+const listUnclaimed = ({ part, rows }: PartScore): string[] | undefined =>
+  rows.length < part.scenarios.length
+    ? undefined
+    : [...new Set(rows.flatMap(({ unclaimed }) => unclaimed?.faults ?? []))];
+
+function comparisonLines(parts: readonly PartScore[], style: TerminalStyle): string[] {
   const { headings, rows } = compareWithKnown(
-    measured.map(({ part, costs = [] }) => ({ part, costs })),
+    parts.flatMap((one) =>
+      one.rows.map(({ part, costs = [] }) => ({ part, costs, unclaimed: listUnclaimed(one) })),
+    ),
   );
   if (rows.length === 0) return [];
   const table = [headings, ...rows.map(({ cells: [label, ...cells] }) => [`  ${label}`, ...cells])];
@@ -89,6 +97,7 @@ export function costLines(
   record: CostRecord | undefined,
   style: TerminalStyle,
 ): string[] {
-  const rows = parts.flatMap((one) => (isUnimplementedPart(one, parts) ? [] : one.rows));
-  return [...referenceLines(rows, record, style), ...comparisonLines(rows, style)];
+  const started = parts.filter((one) => !isUnimplementedPart(one, parts));
+  const rows = started.flatMap((one) => one.rows);
+  return [...referenceLines(rows, record, style), ...comparisonLines(started, style)];
 }

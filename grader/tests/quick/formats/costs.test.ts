@@ -72,9 +72,14 @@ test('costs with known protocols have a row for each program, with its claims', 
   expect(costLines(parts, undefined, style)).toEqual([
     'Costs, by part      messages per call  mean delay (ms)  claims',
     '  A ABD                            16               16  all faults',
-    '  C yours                           7            1,200',
+    '  C yours                           7            1,200  see your claim.survives',
     '  C primary-backup                4.6               40  all but death, restart',
   ]);
+
+  const [{ part }] = parts;
+  const skipped = { ...cheap, part: 'C', costs: [], unclaimed: { faults: ['death'] } };
+  const rows = [row, ...part.scenarios.slice(1).map(() => skipped)];
+  expect(costLines([{ part, rows }], undefined, style)[2]).toMatch(/1,200 {2}all but death$/);
 });
 
 test("Gradescope's leaderboard has the costs of passes, smallest first", () => {
