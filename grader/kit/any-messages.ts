@@ -25,6 +25,7 @@ export function describeAnyMessage(message: Plain): string {
   const { kind, ...rest } = message;
   const { method, args = null, reply = null } = rest;
   if (kind === 'rpc') return `${method as string} ${formatData(args)}`;
-  if (kind === 'rpc-reply') return `${method as string} reply ${formatData(reply)}`;
+  if (kind === 'rpc-reply')
+    return `${method as string} reply ${rest['isVoid'] ? 'undefined' : formatData(reply)}`;
   return `${kind as string} ${formatData(rest)}`;
 }

@@ -1,8 +1,9 @@
 import type { GradedScenario } from '../../engine/parent/score/score.ts';
 import { quoteFaults } from '../../kit/claims.ts';
 import { formatReferenceRun } from './blame.ts';
+import { isNarrow } from './count-columns.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
-import { splitColumns, takeColumns, textWidth } from '../../../labs/harness/timeline/text.ts';
+import { splitColumns, takeColumns } from '../../../labs/harness/timeline/text.ts';
 
 /** A scenario's row in the score table. Does no I/O. */
 
@@ -78,5 +79,7 @@ export function rowLines(
   return [fit(room), ...wrapText(tail, style.width, ' '.repeat(10)).map(style.dim)];
 }
 
-export const truncateLine = (line: string, width: number): string =>
-  textWidth(line) > width ? `${takeColumns(splitColumns(line), width - 1)}…` : line;
+export function truncateLine(line: string, width: number): string {
+  const cells = isNarrow(line) ? line.split('') : splitColumns(line);
+  return cells.length > width ? `${takeColumns(cells, width - 1)}…` : line;
+}

@@ -1,5 +1,5 @@
 /** Shares the rows of a screen among the sections of a report. */
-import stringWidth from 'string-width';
+import { countColumns } from './count-columns.ts';
 import { truncateLine } from './grade-lines.ts';
 import type { TerminalStyle } from './terminal-style.ts';
 
@@ -15,7 +15,7 @@ export const countScreenRows = ({ width }: Pick<TerminalStyle, 'width'>): number
 
 /** How many rows these lines take up, given that a terminal wraps long ones. */
 export const countRows = (lines: readonly string[], width: number): number =>
-  lines.reduce((sum, line) => sum + (Math.ceil(stringWidth(line) / width) || 1), 0);
+  lines.reduce((sum, line) => sum + (Math.ceil(countColumns(line) / width) || 1), 0);
 
 /** Cuts unstyled lines to at most `rows` rows, and marks the cut. */
 export function clipLines(lines: readonly string[], rows: number, width: number): string[] {

@@ -1,6 +1,6 @@
 /** Formats syntax errors and type errors. */
-import stringWidth from 'string-width';
 import { MAX_SHOWN_ERRORS, type SourceError } from '../../util/source-error.ts';
+import { countColumns } from './count-columns.ts';
 import { formatCount } from './format-count.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
@@ -28,7 +28,7 @@ function caretLines({ line, column, source }: SourceError, style: TerminalStyle)
   const text = before + source.slice(column - 1);
   return [
     margin + (text.length > room ? `${text.slice(0, room - 3)}...` : text),
-    `${'| '.padStart(margin.length)}${' '.repeat(stringWidth(before))}${style.red('^')}`,
+    `${'| '.padStart(margin.length)}${' '.repeat(countColumns(before))}${style.red('^')}`,
   ];
 }
 
