@@ -65,7 +65,7 @@ export const formatCostValue = (value: number): string => value.toLocaleString('
 export type PartCosts = {
   readonly part: string;
   readonly costs: readonly MeasuredCost[];
-  /** The faults that the program doesn't claim to survive. Known only if the whole part was graded. */
+  /** The faults that the program doesn't claim to survive, if the whole part was graded. */
   readonly unclaimed?: readonly string[] | undefined;
 };
 

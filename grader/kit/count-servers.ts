@@ -1,7 +1,7 @@
 import type { Plain } from '#harness';
 import { isFields } from './values.ts';
 
-/** Says how long the lists of `servers` in these roles are, such as "5 servers", unless it's one. */
+/** Counts the `servers` that these roles list, as in "5 servers", unless each lists one. */
 export function countServers(roles: readonly Plain[]): string | undefined {
   const sizes = roles.flatMap((role) =>
     isFields(role) && Array.isArray(role['servers']) ? [role['servers'].length] : [],

@@ -152,7 +152,8 @@ export function describeMissingSteps(
   const groups = groupBy(parts.filter(nameSteps), nameSteps);
   return [...groups].map(([steps, group]) => {
     const labs = formatLabNames((byPart.get(group[0]) ?? []).map(({ lab }) => lab.id));
-    const names = `Part${group.length === 1 ? '' : 's'} ${joinNames(group.map(({ id }) => id))} ran`;
+    const ids = joinNames(group.map(({ id }) => id));
+    const names = `${group.length === 1 ? 'Part' : 'Parts'} ${ids} ran`;
     const subject = group.length === parts.length ? 'Graded' : names;
     return `${subject} on the reference ${labs}. To do: ${steps}.`;
   });

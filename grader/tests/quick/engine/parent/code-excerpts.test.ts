@@ -79,7 +79,9 @@ test('an earlier lab is shown only for its own rule, a stall, or if nothing else
   expect(select(steps, { blamesDependency: true }).report).toEqual(['raft']);
 });
 
-const causing = (event: string, type: string, at: number) => [{ event, type, at, stack: [] }];
+const causing = (event: string, type: string, at: number) => [
+  { event, type, at, stack: [], calls: [] },
+];
 
 test('a stall shows the code behind a repeated refusal, and an unusual one comes first', () => {
   const steps = [
@@ -98,7 +100,8 @@ test('a stall shows the code behind a repeated refusal, and an unusual one comes
   expect(report(1)).toEqual(['retry', 'redirect']);
 });
 
-const visiting = (...sites: number[]) => sites.map((site) => ({ site, count: 1, values: [] }));
+const visiting = (...sites: number[]) =>
+  sites.map((site) => ({ site, count: 1, values: [], outcomes: 0 }));
 
 test("a stall shows the node's retry loop, and not a healthy node's last work", () => {
   const steps = [
