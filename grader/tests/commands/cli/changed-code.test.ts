@@ -53,7 +53,7 @@ test('the first hint shows the function written since the last pass, with its va
   const report = await run('grade lab1a2');
   expect(report).not.toContain('changed code');
   expect(await readFirstHint()).toMatch(EXCERPT);
-  expect(report).toMatch(/npm run replay .*\n +Add -- --code .* npm run hint/);
+  expect(report).toMatch(/npm run replay .*\n +If the cause .* -- --open .* npm run hint/);
 });
 
 test("a failing run doesn't become the last pass, even if the old steps pass", async () => {
@@ -67,6 +67,9 @@ test("a failing run doesn't become the last pass, even if the old steps pass", a
 test('a scenario that tests an earlier step names it, and its hints come first', async () => {
   const scenario = 'grader/labs/lab1-rpc/scenarios/1a-no-reply.ts';
   course.change(scenario, "steps: ['A2'],", "steps: ['A2'], earlierStep: 'A1',");
+  expect(await run('grade lab1a2'), 'A2 introduces the rule').not.toContain('also tests');
+  const rules = 'grader/labs/lab1-rpc/rules/rule-texts.ts';
+  course.change(rules, /(no later than its deadline\.',\s+from: )'A2'/, "$1'A1'");
   expect(await run('grade lab1a2')).toContain('also tests your work from step A1');
   const hints = [await readFirstHint()];
   while (!hints.at(-1).includes('That was the last hint')) hints.push(await run('hint', 0));

@@ -72,7 +72,8 @@ test('a failure shows its rule, question, run and line at once, until it is fixe
   const run = tab.frameLocator('iframe');
   await run.locator('.diagram').waitFor();
   expect(await readVisibleReport(tab)).toMatch(/✗ at-most-once[^]*Ask yourself: When a duplicate/);
-  expect(await tab.innerText('#report')).not.toMatch(/ {20}|The code that/);
+  expect(await tab.innerText('#report')).not.toMatch(/ {20}/);
+  expect(await tab.innerText('#report')).toMatch(/Code that [^]*«/);
   expect(await run.locator('header').innerText()).not.toMatch(/at-most-once|duplicate/);
 
   await waitForText(tab, '.run-acted', 'env.disk.save');
