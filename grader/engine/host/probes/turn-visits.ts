@@ -50,9 +50,20 @@ export class TurnVisits {
     return visit;
   }
 
+  /** Most calls repeat nothing, so their iterations are tracked only from the first repeat on. */
+  #findIterations({ call, count }: Visit): LoopIterations | undefined {
+    let iterations = this.#iterations.get(call);
+    if (iterations || count === 0 || call === OTHER_CALLS) return iterations;
+    this.#iterations.set(call, (iterations = new LoopIterations()));
+    for (const { site, values } of this.#byCall.get(call)?.values() ?? [])
+      iterations.add(site, values[0]);
+    return iterations;
+  }
+
   /** Counts an execution of a site. `values` and `outcome` are those of `ProbeListener.visit`. */
   add(call: Call | undefined, site: number, values?: readonly unknown[], outcome?: boolean): Visit {
     const visit = this.#find(this.#admit(call), site);
+    const iterations = this.#findIterations(visit);
     visit.count++;
     // Bit flags: 1 if the condition was ever true, 2 if it was ever false.
     const outcomes = visit.outcomes | (outcome === undefined ? 0 : outcome ? 1 : 2);
@@ -64,11 +75,9 @@ export class TurnVisits {
       const hasRoom = isNewOutcome || visit.values.length < MAX_VALUES;
       if (text !== undefined && hasRoom && visit.values.at(-1) !== text) visit.values.push(text);
 
-      const iterations = this.#iterations.get(visit.call) ?? new LoopIterations();
-      this.#iterations.set(visit.call, iterations);
       // A primitive can't change, so its preview can wait until it turns out to be needed.
       const canWait = text === undefined && values?.every(isPrimitive);
-      iterations.add(site, canWait && values ? () => previewValues(values, outcome) : text);
+      iterations?.add(site, canWait && values ? () => previewValues(values, outcome) : text);
     }
     visit.outcomes = outcomes;
     return visit;

@@ -134,9 +134,10 @@ test('a turn links to the turns that sent its message and began its wait', async
   expect(voter?.cause?.text).toContain(`receives from ${reply?.node}: RequestVote`);
   expect(reply?.resumes).toEqual([voter?.sender]);
   assert(trace.run.violation);
-  const report = reportCodeLines(code, style, 20);
+  // The new leader's heartbeats ran later, and fill a short report.
+  const report = reportCodeLines(code, style, 60, false);
   expect(report.join('\n')).toMatch(/^ {4}isMajority, .*\n.*count > 1.*\s+« 2 > 1: true/m);
-  expect(report.length).toBeLessThanOrEqual(20);
+  expect(report.length).toBeLessThanOrEqual(60);
   const hint = codeHintLines(recording, trace.run.violation, style);
   expect(hint.join('\n')).toContain('count > 1');
   expect(hint.length).toBeLessThanOrEqual(170);
