@@ -18,7 +18,7 @@ const DROP_REASONS: Readonly<Record<string, string>> = {
 
 function describeOutcome({ outcome, reason }: FailedCall): string {
   if (outcome === 'refused') return `got the reply "${reason}"`;
-  if (outcome === 'empty') return 'got undefined, because the handler returned nothing';
+  if (outcome === 'empty') return 'got undefined: the handler returned nothing';
   if (outcome === 'late') return 'timed out before the reply arrived';
   return (outcome === 'timed-out' ? 'timed out' : 'got no reply') + (DROP_REASONS[reason] ?? '');
 }
