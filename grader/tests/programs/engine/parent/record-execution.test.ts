@@ -136,7 +136,7 @@ test('a turn links to the turns that sent its message and began its wait', async
   assert(trace.run.violation);
   // The new leader's heartbeats ran later, and fill a short report.
   const report = reportCodeLines(code, style, 60, false);
-  expect(report.join('\n')).toMatch(/^ {4}isMajority, .*\n.*count > 1.*\s+« 2 > 1: true/m);
+  expect(report.join('\n')).toMatch(/^ {4}isMajority, .*\n.*count > 1[^«]*« 2 > 1: true/m);
   expect(report.length).toBeLessThanOrEqual(60);
   const hint = codeHintLines(recording, trace.run.violation, style);
   expect(hint.join('\n')).toContain('count > 1');
