@@ -7,6 +7,7 @@ export {
   type InputFile,
   type InputPiece,
 } from '../../labs/lab2-mapreduce/on-files/input-pieces.ts';
+export { MAX_PAIR_BYTES, MAX_PAIRS } from '../../labs/lab2-mapreduce/on-files/job-size.ts';
 export { createApp, cutInputs, type AppChoice } from '../../labs/lab2-mapreduce/on-files/roles.ts';
 export {
   FileJobRun,

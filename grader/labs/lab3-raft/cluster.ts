@@ -23,5 +23,6 @@ export const cluster: ClusterLab = {
       for (const node of roles.keys()) void invoke(node, 'propose', `command ${n}`);
     }
   },
+  isAnswer: ({ value }) => value !== null,
   crashTest,
 };

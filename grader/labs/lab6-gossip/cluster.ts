@@ -4,7 +4,7 @@
  */
 import { isFields, type NodeId, type Plain } from '#harness';
 import type { Change, Found, Query } from '../../../labs/lab6-gossip/types.ts';
-import type { KeyBindings, ClusterLab, ClusterApi, NodeView } from '../../kit/cluster-lab.ts';
+import type { ClusterLab, ClusterApi, NodeView } from '../../kit/cluster-lab.ts';
 import { argumentsOf } from './rules/calls.ts';
 import { createReplicaBoot } from './story/boot.ts';
 
@@ -79,26 +79,22 @@ type Shown = { readonly items: readonly string[]; readonly colours: readonly str
 type Order = (list: readonly string[]) => readonly string[];
 
 /**
- * Keyboard shortcuts that write to the first or last replica. If all replicas are up, a partition
- * puts these two on opposite sides.
+ * Handles a key that writes to the first or last replica. If all replicas are up, a partition puts
+ * these two on opposite sides.
  */
-const keys: KeyBindings = {
-  describe: ({ size }) =>
-    `at n1: a add   r remove   s set the colour   c count   at n${size}: A R S C`,
-  async press(key, user, { size }) {
-    const choose = CHOICES[key.toLowerCase()];
-    if (!choose) return undefined;
-    const isFirst = key === key.toLowerCase();
-    const node = isFirst ? 'n1' : `n${size}`;
-    const found = await Promise.all(QUERIES.map((query) => read(user, node, query)));
-    const [items = [], colours = []] = found.map((one) => (typeof one === 'object' ? one : []));
-    if (found.includes(undefined)) return `${node} isn't responding.`;
-    const choice = choose({ items, colours }, (list) => (isFirst ? list : list.toReversed()));
-    if (typeof choice === 'string') return `${node} ${choice}.`;
-    const answer = await user.invoke(node, 'write', choice[0], null);
-    return isFields(answer) ? `${node} has ${choice[1]}.` : `${node} has not confirmed the write.`;
-  },
-};
+async function press(key: string, user: ClusterApi, size: number): Promise<string | undefined> {
+  const choose = CHOICES[key.toLowerCase()];
+  if (!choose) return undefined;
+  const isFirst = key === key.toLowerCase();
+  const node = isFirst ? 'n1' : `n${size}`;
+  const found = await Promise.all(QUERIES.map((query) => read(user, node, query)));
+  const [items = [], colours = []] = found.map((one) => (typeof one === 'object' ? one : []));
+  if (found.includes(undefined)) return `${node} isn't responding.`;
+  const choice = choose({ items, colours }, (list) => (isFirst ? list : list.toReversed()));
+  if (typeof choice === 'string') return `${node} ${choice}.`;
+  const answer = await user.invoke(node, 'write', choice[0], null);
+  return isFields(answer) ? `${node} has ${choice[1]}.` : `${node} has not confirmed the write.`;
+}
 
 export const cluster: ClusterLab = {
   defaultServers: 3,
@@ -111,8 +107,10 @@ export const cluster: ClusterLab = {
   createView: createReplicaView,
   partsToStart: ['A', 'B'],
   partsToServe: ['A', 'B'],
-  keys,
+  describeKeys: ({ size }) =>
+    `at n1: a add   r remove   s set the colour   c count   at n${size}: A R S C`,
   async runDemo(user, roles) {
+    user.onKey((key) => press(key, user, roles.size));
     const readAll = (node: NodeId) => Promise.all(QUERIES.map((query) => read(user, node, query)));
     for (;;) {
       const answers = await Promise.all([...roles.keys()].map(readAll));

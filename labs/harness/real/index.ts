@@ -5,5 +5,7 @@ export {
   type RealNode,
   type RealNodeOptions,
 } from './start-node.ts';
-export { readTrace } from './read-trace.ts';
+export { readTrace, streamTrace } from './read-trace.ts';
+export { readSharedClock } from './timers.ts';
+export { TRACE_FILE } from './trace-writer.ts';
 export type { Address, Addresses } from './tcp.ts';

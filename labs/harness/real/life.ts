@@ -2,7 +2,7 @@ import type { BootRealNode, NodeApi, RealLifeHandle } from '../world/boot.ts';
 import { toBug } from '../world/bug.ts';
 import { createEnv, type EnvHost, type Receiver } from '../world/create-env.ts';
 import type { PackedCells } from '../world/env-arguments.ts';
-import type { Env, NodeId, Plain } from '../env.ts';
+import type { Env, Millis, NodeId, Plain } from '../env.ts';
 import { OpenCalls } from '../world/open-calls.ts';
 import { copyParsed, copyPlain, type PackedValue } from '../data/plain.ts';
 import type { Bug, MessageId, TraceEvent } from '../world/trace.ts';
@@ -11,7 +11,7 @@ import type { Gate } from './gate.ts';
 import type { Journal } from './journal.ts';
 import { IdAllocator } from './run-numbers.ts';
 import type { TcpNetwork } from './tcp.ts';
-import type { Timers } from './timers.ts';
+import { readSharedClock, type Timers } from './timers.ts';
 import { toTraceLine, type TraceWriter } from './trace-writer.ts';
 
 type Dependencies = {
@@ -22,6 +22,7 @@ type Dependencies = {
   readonly network: TcpNetwork;
   readonly timers: Timers;
   readonly trace: TraceWriter;
+  readonly clockOffset: Millis;
   readonly onEvent: (event: TraceEvent) => void;
   readonly onBug: (where: string, bug: Bug) => void; // A `Bug` is an uncaught error.
 };
@@ -29,12 +30,6 @@ type Dependencies = {
 /** An `Omit` that distributes over the union. */
 type Without<E, K extends string> = E extends TraceEvent ? Omit<E, K> : never;
 type UntimedEvent = Without<TraceEvent, 'at'>;
-
-/**
- * Reads a monotonic clock, in ms, that all processes on this machine share. This keeps sends
- * ordered before their deliveries when the traces of several nodes are merged.
- */
-const readSharedClock = (): number => Number(process.hrtime.bigint() / 1000n) / 1000;
 
 /** One *life* (incarnation) of a node as a real process. Provides its `Env`. */
 export class ProcessLife {
@@ -70,8 +65,12 @@ export class ProcessLife {
     this.#deps.gate.close();
   }
 
+  #readTraceClock(): Millis {
+    return Math.round((readSharedClock() + this.#deps.clockOffset) * 1000) / 1000;
+  }
+
   #emit(event: UntimedEvent): void {
-    const stamped = { at: readSharedClock(), ...event } as TraceEvent;
+    const stamped = { at: this.#readTraceClock(), ...event } as TraceEvent;
     this.#deps.trace.write(toTraceLine(stamped));
     this.#deps.onEvent(stamped);
   }
@@ -90,7 +89,7 @@ export class ProcessLife {
     if (!this.#isAlive) return;
     const { saves } = journal;
     if (gate.mustWait(saves)) {
-      const held = { at: readSharedClock(), ...event } as TraceEvent;
+      const held = { at: this.#readTraceClock(), ...event } as TraceEvent;
       trace.write({ type: 'held', saves, event: held });
     }
     this.#performEffect(() => this.#emit(event));
@@ -117,7 +116,7 @@ export class ProcessLife {
     const saveIndex = journal.saves;
     const changes = journal.save(entries);
     const fields = { ...this.#identity, save: saveIndex };
-    trace.write({ type: 'staged', at: readSharedClock(), ...fields, changes });
+    trace.write({ type: 'staged', at: this.#readTraceClock(), ...fields, changes });
     const cells = Object.freeze(
       Object.fromEntries(entries.map(([cell, packed]) => [cell, packed?.value ?? null])),
     );

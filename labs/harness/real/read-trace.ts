@@ -1,9 +1,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { StringDecoder } from 'node:string_decoder';
 import type { Millis, Plain } from '../env.ts';
 import type { Cells, EventOf, TraceEvent } from '../world/trace.ts';
 import { applyChanges, type CellChanges } from './delta.ts';
 import { TRACE_FILE, type TraceLine } from './trace-writer.ts';
+
+const CHUNK_BYTES = 65_536;
 
 type StagedSave = {
   readonly at: Millis;
@@ -16,7 +19,9 @@ type StagedSave = {
  * and adds `torn` (interrupted save) and `crash` events where the process was killed.
  */
 class TraceReader {
+  /** The events that haven't been taken yet. */
   readonly events: TraceEvent[] = [];
+  #lastTakenAt: Millis = 0;
   #cells: { readonly [cell: string]: Plain } = {};
   /** Saves that the program has made but the trace hasn't yet marked as durable, by save index. */
   readonly #staged = new Map<number, StagedSave>();
@@ -24,6 +29,12 @@ class TraceReader {
   #held: Extract<TraceLine, { type: 'held' }>[] = [];
   /** The `start` event of the incarnation being read. */
   #running: EventOf<'start'> | undefined;
+
+  /** Removes and returns the events that have been read so far. */
+  take(): TraceEvent[] {
+    this.#lastTakenAt = this.events.at(-1)?.at ?? this.#lastTakenAt;
+    return this.events.splice(0);
+  }
 
   read(line: TraceLine): void {
     switch (line.type) {
@@ -86,7 +97,7 @@ class TraceReader {
     // The events that led to the last saves may be missing from the trace, so date the crash after
     // the last staged save as well as the last event.
     const at = Math.max(
-      this.events.at(-1)?.at ?? start.at,
+      this.events.at(-1)?.at ?? this.#lastTakenAt,
       ...[...this.#staged.values()].map((staged) => staged.at),
     );
     const common = { at, node: start.node, life: start.life };
@@ -107,13 +118,33 @@ class TraceReader {
 }
 
 /**
- * Reads one node's events, in order. Timestamps are in ms since the machine booted, so they are
- * comparable between nodes.
+ * Yields one node's events in order, without loading the whole file. Timestamps are in ms on a
+ * clock that the nodes share.
+ * @param onRead called with the size of each chunk that has been read
  */
-export function readTrace(folder: string): TraceEvent[] {
+export function* streamTrace(
+  folder: string,
+  onRead: (bytes: number) => void = () => {},
+): Generator<TraceEvent, void> {
   const reader = new TraceReader();
-  const lines = fs.readFileSync(path.join(folder, TRACE_FILE), 'utf8').split('\n');
-  // Skip the last line, which a kill may have left incomplete. Its effects were never visible.
-  for (const line of lines.slice(0, -1)) reader.read(JSON.parse(line) as TraceLine);
-  return reader.events;
+  const decoder = new StringDecoder();
+  const chunk = Buffer.alloc(CHUNK_BYTES);
+  const file = fs.openSync(path.join(folder, TRACE_FILE), 'r');
+  try {
+    // A kill may have left the last line incomplete. Its effects were never visible, so skip it.
+    let incomplete = '';
+    for (let bytes; (bytes = fs.readSync(file, chunk)) > 0;) {
+      const lines = decoder.write(chunk.subarray(0, bytes)).split('\n');
+      lines[0] = incomplete + lines[0];
+      incomplete = lines.pop() ?? '';
+      for (const line of lines) reader.read(JSON.parse(line) as TraceLine);
+      onRead(bytes);
+      yield* reader.take();
+    }
+  } finally {
+    fs.closeSync(file);
+  }
 }
+
+/** Reads all of one node's events. */
+export const readTrace = (folder: string): TraceEvent[] => [...streamTrace(folder)];

@@ -4,9 +4,20 @@ import type { Millis } from '../env.ts';
 /** The longest delay that Node supports. Longer timers fire immediately. */
 const MAX_TIMER: Millis = 2 ** 31 - 1;
 
-/** How often to check for event loop stalls, and the delay that counts as one. */
+/** How often to check for event loop stalls, and the delay on the node's clock that is one. */
 const CHECK_INTERVAL: Millis = 50;
 const MAX_DELAY: Millis = 100;
+
+function readCpuTime(): Millis {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
+
+/**
+ * Reads a monotonic clock that all processes on this machine share. This keeps sends ordered before
+ * their deliveries when the traces of several nodes are merged.
+ */
+export const readSharedClock = (): Millis => Number(process.hrtime.bigint() / 1000n) / 1000;
 
 /**
  * A real node's clock and timers. They can be slowed down to give the program more time on a busy
@@ -22,14 +33,17 @@ export class Timers {
     this.#slowdown = slowdown;
   }
 
-  /** Calls `onDelay` whenever the event loop stalls for more than `MAX_DELAY`. */
+  /** Calls `onDelay` whenever the event loop stalls. The process's own work doesn't count. */
   watchDelays(onDelay: (ms: Millis) => void): void {
     let lastTurn = performance.now();
+    let lastCpuTime = readCpuTime();
     this.#watch = setInterval(() => {
       const now = performance.now();
-      const delay = now - lastTurn - CHECK_INTERVAL;
+      const cpuTime = readCpuTime();
+      const delay = now - lastTurn - CHECK_INTERVAL - (cpuTime - lastCpuTime);
       lastTurn = now;
-      if (delay > MAX_DELAY) onDelay(Math.round(delay));
+      lastCpuTime = cpuTime;
+      if (delay > MAX_DELAY * this.#slowdown) onDelay(Math.round(delay));
     }, CHECK_INTERVAL).unref();
   }
 

@@ -1,5 +1,11 @@
 /** Formats the progress and the result of a MapReduce job on real files. */
-import type { FileJob, JobState, WorkerState } from '../../../cluster/file-jobs/index.ts';
+import {
+  MAX_PAIR_BYTES,
+  MAX_PAIRS,
+  type FileJob,
+  type JobState,
+  type WorkerState,
+} from '../../../cluster/file-jobs/index.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
 import type { TerminalStyle } from '../../../formats/text/terminal-style.ts';
 
@@ -26,6 +32,18 @@ export function progressLine(state: JobState, job: FileJob, style: TerminalStyle
     `map ${formatBar(mapped, pieces.length, style)} ${mapped}/${pieces.length}  ` +
     `reduce ${state.written}/${reducers}  ${state.workers.map(describeWorker).join(' · ')}`;
   return line.length < style.width ? line : `${line.slice(0, style.width - 2)}…`;
+}
+
+/** Explains that a job has outgrown what the assignment asks of a program, if it has. */
+export function describeOversize({ emitted }: JobState, slower: number): string | undefined {
+  const { pairs, bytes } = emitted;
+  if (pairs <= MAX_PAIRS && bytes <= MAX_PAIR_BYTES) return undefined;
+  return (
+    `This job has emitted ${formatCount(pairs, 'pair')} (${(bytes / 1e6).toFixed(1)} MB) so far, ` +
+    `but a Lab 2 program only has to handle ${MAX_PAIRS.toLocaleString('en')} ` +
+    `(${MAX_PAIR_BYTES / 1e6} MB). If it stalls, press q, and use less input or run again with ` +
+    `--slower ${Math.min(1000, slower * 25)}.`
+  );
 }
 
 export type FinishedFile = { readonly file: string; readonly lines: number };

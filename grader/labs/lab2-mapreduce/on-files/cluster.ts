@@ -4,6 +4,7 @@ import type { NodeConfig } from '../../../../labs/lab2-mapreduce/node.ts';
 import type { NodeRow, NodeView, ProcessLab } from '../../../kit/cluster-lab.ts';
 import { createBoot, type NodeProgram } from '../../../kit/lab-kit.ts';
 import { createFileJob } from './file-job.ts';
+import type { PairsSize } from './job-size.ts';
 import { createRealFiles } from './real-files.ts';
 import { createApp, type FileJobRole } from './roles.ts';
 
@@ -23,11 +24,13 @@ function createConfig(env: Env, life: Parameters<BootRealNode>[1], role: FileJob
 
 /** Counts a worker's finished map tasks. A crash loses their output, so it resets the count. */
 class WorkerView implements NodeView {
-  readonly #mapped = new Set<string>();
+  /** The size of each task's output, by input. */
+  readonly #mapped = new Map<string, PairsSize>();
 
   observe(event: TraceEvent): void {
     if (event.type !== 'probe' || event.name !== 'mapped') return;
-    this.#mapped.add((event.data as { input: string }).input);
+    const { input, size } = event.data as { input: string; size: PairsSize };
+    this.#mapped.set(input, size);
   }
 
   describe(): NodeRow {
@@ -36,7 +39,7 @@ class WorkerView implements NodeView {
       mapped: String(this.#mapped.size),
       seconds: ((user + system) / 1e6).toFixed(1),
     };
-    return { group: 'workers', state: 'works', facts };
+    return { group: 'workers', state: 'works', facts, details: [...this.#mapped] };
   }
 }
 

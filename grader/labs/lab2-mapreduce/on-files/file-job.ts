@@ -2,6 +2,7 @@
 import type { Env, LifeHandle, Millis } from '#harness';
 import type { App } from '../../../../labs/lab2-mapreduce/apps.ts';
 import type { Job, Key, Value } from '../../../../labs/lab2-mapreduce/types.ts';
+import { measurePairs } from './job-size.ts';
 import type { WorkerRole } from './roles.ts';
 
 /** How long a worker may keep reducing before it yields to other events. */
@@ -25,7 +26,7 @@ export function createFileJob(
     async map(input: string, text: string) {
       await pause();
       const pairs = app.map(input, text);
-      life.probe('mapped', { input });
+      life.probe('mapped', { input, size: measurePairs(pairs) });
       await pause();
       return pairs;
     },
