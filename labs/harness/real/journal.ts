@@ -137,15 +137,12 @@ export class Journal {
   }
 }
 
-/** Appends and syncs asynchronously, so that the node keeps running. */
+/**
+ * Appends and syncs. Only the sync is asynchronous, so that the node keeps running. Writing to the
+ * page cache takes less time than handing that job to another thread.
+ */
 const append = (file: number, bytes: Buffer): Promise<void> =>
   new Promise((resolve, reject) => {
-    const write = (at: number): void => {
-      fs.write(file, bytes, at, (error, written) => {
-        if (error) return reject(error);
-        if (at + written < bytes.length) return write(at + written);
-        return fs.fdatasync(file, (failed) => (failed ? reject(failed) : resolve()));
-      });
-    };
-    write(0);
+    fs.writeFileSync(file, bytes);
+    fs.fdatasync(file, (error) => (error ? reject(error) : resolve()));
   });
