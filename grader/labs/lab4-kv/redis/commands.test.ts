@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Key, Operation, Value } from '../../../../labs/lab4-kv/types.ts';
 import { valueAfter } from '../story/index.ts';
-import { runCommand, type Execute } from './commands.ts';
+import { runCommand, STORE_COMMANDS } from './commands.ts';
 import { RedisError, type Reply } from './protocol.ts';
+import { NoAnswer, type Execute } from './store-access.ts';
 
 /** Creates an in-memory store that calls `before` ahead of each operation. */
 function createStore(before: (operation: Operation, data: Map<Key, Value>) => void = () => {}) {
@@ -15,7 +16,7 @@ function createStore(before: (operation: Operation, data: Map<Key, Value>) => vo
   };
   return async (...command: string[]): Promise<Reply> => {
     try {
-      return await runCommand((task) => task(execute), command);
+      return await runCommand(STORE_COMMANDS, (_, task) => task(execute), command);
     } catch (error) {
       if (error instanceof RedisError) return { error: error.message };
       throw error;
@@ -46,6 +47,25 @@ test('INCR retries if another client writes between its two operations', async (
   });
   expect(await run('INCR', 'x')).toBe(31);
   expect(await run('GET', 'x')).toBe('31');
+});
+
+test('concurrent INCRs of one key take turns instead of retrying', async () => {
+  let operations = 0;
+  const run = createStore(() => operations++);
+  const replies = await Promise.all([1, 2, 3, 4].map(() => run('INCR', 'x')));
+  expect({ replies, operations }).toEqual({ replies: [1, 2, 3, 4], operations: 8 });
+});
+
+test('a DEL that partly fails accounts for every key', async () => {
+  const run = createStore(({ key }) => {
+    if (key.startsWith('e')) throw new NoAnswer('CLUSTERDOWN silence', key === 'egg');
+  });
+  await run('SET', 'apple', '1');
+  expect(await run('DEL', 'apple', 'egg', 'elm', 'a b', 'apple')).toEqual({
+    error:
+      'CLUSTERDOWN silence; deleted: "apple"; may or may not have been deleted: "egg"; ' +
+      'not deleted: "elm"; did not exist: "a b"',
+  });
 });
 
 test('concurrent appends respect the value size limit', async () => {

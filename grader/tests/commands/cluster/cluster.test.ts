@@ -5,8 +5,13 @@ import { readTrace } from '../../../../labs/harness/real/index.ts';
 import { choosePartition } from '../../../cluster/choose-partition.ts';
 import type { Cluster } from '../../../cluster/cluster.ts';
 import { describeExit } from '../../../cluster/describe-exit.ts';
+import { judgeRun } from '../../../cluster/judge-run.ts';
+import { loadClusterLab } from '../../../cluster/load-cluster-lab.ts';
+import { measureTraces, readRun } from '../../../cluster/read-run.ts';
 import { Session } from '../../../cluster/session.ts';
+import { TraceLimit } from '../../../cluster/trace-limit.ts';
 import { ROOT } from '../../../course/paths.ts';
+import { findLab, loadKit } from '../../../labs/run-scenario.ts';
 import { startTestCluster, until } from './start-cluster.ts';
 
 const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];
@@ -111,13 +116,38 @@ test("a partition right after a restart still finds the restarted node's group",
   expect(said.at(-1)).toContain('n1 cannot reach the other nodes');
 });
 
-test('a partition isolates the leader of the largest group in a minority', () => {
+test('a partition isolates the leader of each replica group in a minority', () => {
   const node = (id: NodeId, group = 'a', state = 'follower') => ({ id, group, state });
   const five = ['n1', 'n2', 'n3', 'n4'].map((id) => node(id));
-  expect(choosePartition([...five, node('n5', 'a', 'leader')])).toEqual([
-    ['n5', 'n1'],
-    ['n2', 'n3', 'n4'],
-  ]);
-  const sharded = [node('g1', 'g1', 'leader'), node('s1'), node('s2', 'a', 'leader'), node('s3')];
-  expect(choosePartition(sharded)).toEqual([['s2'], ['g1', 's1', 's3']]);
+  expect(choosePartition([...five, node('n5', 'a', 'leader')])).toEqual(['n5', 'n1']);
+  const directory = [node('s1'), node('s2', 'a', 'leader'), node('s3')];
+  expect(choosePartition([node('g1', 'g1', 'leader'), ...directory])).toEqual(['s2']);
+  const group = [node('g1a', 'g1', 'down'), node('g1b', 'g1'), node('g1c', 'g1')];
+  expect(choosePartition([...group, ...directory, node('c1', 'client')])).toEqual(['g1b', 's2']);
+});
+
+test('traces stop growing at their limit, and are complete up to there', async () => {
+  const { cluster } = await startTestCluster({ roles });
+  const folder = path.dirname(cluster.folderOf('n1'));
+  const said: string[] = [];
+  const limit = new TraceLimit(folder, (sentence) => said.push(sentence), 0.05);
+  limit.watch(cluster);
+  await commit(cluster, 'a');
+  const { at } = await until(() => (limit.check(), limit.cutoff));
+  // A node handles its messages in order, so it has stopped tracing once it has answered.
+  await findLeader(cluster);
+  const bytes = measureTraces(folder, SERVERS);
+  await cluster.kill('n1');
+  await cluster.restart('n1');
+  await until(() => findLeader(cluster));
+  expect(measureTraces(folder, SERVERS)).toBe(bytes);
+  expect(said).toEqual([expect.stringContaining('The traces are full.')]);
+  const lab = await loadClusterLab(findLab('lab3'));
+  const verdict = await judgeRun(
+    await loadKit('lab3'),
+    lab,
+    readRun(folder, SERVERS, { until: at }),
+  );
+  expect(verdict).toMatchObject({ lost: undefined, broken: undefined, later: undefined });
+  expect(verdict.answeredCalls).toBeGreaterThan(0);
 });

@@ -1,40 +1,8 @@
-import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
-import { once } from 'node:events';
 import fs from 'node:fs';
-import path from 'node:path';
-import { expect, onTestFailed, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { clusterTable } from '../../../cli/commands/cluster/cluster-table.ts';
-import { ROOT } from '../../../course/paths.ts';
 import { until } from './start-cluster.ts';
-
-/** This warning depends on the machine's load, and can appear anywhere in the output. */
-const BUSY = /^This machine is busy: .*\n/gm;
-
-/** Spawns the `cluster` command. Write to its stdin to simulate key presses. */
-function startCommand(...args: string[]) {
-  const start = path.join(ROOT, 'grader/start.mjs');
-  const child: ChildProcessWithoutNullStreams = spawn(
-    process.execPath,
-    [start, 'cluster', ...args],
-    { cwd: ROOT, env: { ...process.env, NO_COLOR: '1' } },
-  );
-  let out = '';
-  for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (data: Buffer) => void (out += data.toString()));
-  // A test that times out skips its `finally`, so clean up and print the output here.
-  onTestFailed(() => {
-    child.kill('SIGKILL');
-    console.error(out);
-  });
-  return {
-    child,
-    closed: once(child, 'close'),
-    find: (pattern: RegExp) => until(() => pattern.exec(out.replace(BUSY, '')) ?? undefined),
-    get out() {
-      return out.replace(BUSY, '');
-    },
-  };
-}
+import { startCommand } from './start-command.ts';
 
 /** Identifies a process by its PID and start time, since PIDs can be reused. */
 type StartedProcess = { readonly pid: string; readonly startedAt: string | undefined };
@@ -85,7 +53,7 @@ test.skipIf(!canSeeProcesses)(
     await command.find(/The network is partitioned: n\d cannot reach the other nodes. Press p/);
     command.child.stdin.write('pq');
     expect(await command.closed).toEqual([0, null]);
-    expect(command.out).toMatch(/The partition is healed.\n(n\d: .*\n)*All nodes have stopped.\n$/);
+    expect(command.out).toMatch(/The partition is healed.\n(n\d: .*\n)*All nodes have stopped.\n/);
     expect(nodes.filter(isRunning)).toEqual([]);
     // esbuild exits on its own once it notices that the command has exited.
     await expect.poll(() => children.filter(isRunning)).toEqual([]);

@@ -2,15 +2,9 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { beforeEach, expect, test } from 'vitest';
-import type { NodeId } from '#harness';
-import { findLab } from '../../../labs/run-scenario.ts';
-import type { Cluster } from '../../../cluster/cluster.ts';
-import { startTestCluster, until } from './start-cluster.ts';
+import { until } from './start-cluster.ts';
+import { connect, findLeader, findPort, listStoreFlags, startCommand } from './start-command.ts';
 import { reportMissingTool } from '../../support/missing-tool.ts';
-
-const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];
-/** Port 0 selects any free port. */
-const roles = new Map(SERVERS.map((node) => [node, { servers: SERVERS, redisPort: 0 }]));
 
 const hasTools = ['redis-cli', 'redis-benchmark'].every(
   (tool) => spawnSync(tool, ['--version']).status === 0,
@@ -21,37 +15,24 @@ beforeEach((context) => {
   if (!hasTools) context.skip(WHY);
 });
 
-/** Waits for a leader. */
-const findServers = (cluster: Cluster): Promise<{ leader: NodeId; followerPort: string }> =>
-  until(() => {
-    const rows = SERVERS.map((node) => ({ node, row: cluster.get(node)?.row }));
-    const leader = rows.find(({ row }) => row?.state === 'leader')?.node;
-    const followerPort = rows.find(({ row }) => row?.state !== 'leader')?.row?.facts['redis'];
-    return leader && followerPort ? { leader, followerPort } : undefined;
-  });
-
-/** Runs a tool against a follower, and kills the leader once the output matches `printed`. */
+/** Runs a tool, and kills the leader once the output matches `printed`. */
 async function killLeaderMeanwhile(
   [tool, ...args]: readonly [string, ...string[]],
   printed: RegExp,
 ): Promise<{ out: string; err: string; code: unknown }> {
-  // Stretch the timeouts, so that the test also passes on a busy machine.
-  const { cluster, ends } = await startTestCluster({
-    lab: findLab('lab4'),
-    roles,
-    slower: 5,
-  });
-  const { leader, followerPort } = await findServers(cluster);
-  const child = spawn(tool, ['-p', followerPort, ...args]);
+  const command = startCommand('lab4', '--solution', ...(await listStoreFlags()));
+  const admin = await connect(command);
+  const leader = await findLeader(admin, 'n');
+  const child = spawn(tool, ['-p', String(await findPort(command)), ...args]);
   const said = { out: '', err: '' };
   child.stdout.on('data', (data: Buffer) => void (said.out += data.toString()));
   child.stderr.on('data', (data: Buffer) => void (said.err += data.toString()));
   const closed = once(child, 'close');
   await Promise.race([closed, until(() => printed.test(said.out) || undefined)]);
   expect(child.exitCode).toBe(null);
-  await cluster.kill(leader);
+  await admin.call('KILL', leader);
   const [code] = (await closed) as unknown[];
-  expect(ends).toEqual([]);
+  expect((await command.quit()).code).toBe(0);
   return { ...said, code };
 }
 
@@ -74,14 +55,14 @@ test('redis-benchmark completes even if the leader is killed', async () => {
 });
 
 test('without a majority, redis-cli is told that the outcome is not known', async () => {
-  const { cluster } = await startTestCluster({ lab: findLab('lab4'), roles });
-  const port = await until(() => cluster.get('n1')?.row?.facts['redis'] || undefined);
-  await Promise.all([cluster.kill('n2'), cluster.kill('n3')]);
+  const command = startCommand('lab4', '--solution', ...(await listStoreFlags(1)));
+  const port = String(await findPort(command));
+  for (const node of ['n2', 'n3']) spawnSync('redis-cli', ['-p', port, 'KILL', node]);
   const { stdout } = spawnSync('redis-cli', ['-p', port, 'SET', 'x', '1'], {
     encoding: 'utf8',
   });
   expect(stdout.trim()).toBe(
-    'CLUSTERDOWN no majority answered within 10 s; ' +
+    'CLUSTERDOWN the store did not answer within 10 s; ' +
       'the command may or may not have been executed',
   );
 });

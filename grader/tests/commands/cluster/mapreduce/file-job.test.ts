@@ -67,6 +67,13 @@ it('produces the same bytes as a sequential run, even if a worker is killed', as
   expect(readOutput(job)).toEqual(expectedOutput(job));
 });
 
+it('counts the pairs of each map task once', async () => {
+  const running = await startJob(planJob(20));
+  await running.ended;
+  // In the first seven lines, two of the four words are the same.
+  await expect.poll(() => running.readState().emitted.pairs).toBe(7 * 3 + 13 * 4);
+});
+
 it('numbers matching lines relative to the file, not the piece', async () => {
   const job = planJob(9, { app: 'grep', pattern: 'word8' });
   expect(await (await startJob(job)).ended).toBeUndefined();
