@@ -13,6 +13,7 @@ export const cluster: ClusterLab = {
   },
   createBoot: createWaitingBoot,
   createView: (_, role) => createServerView('servers', (role as unknown as NodeOptions).servers),
+  hasFixedDiskFormat: true,
   partsToStart: ['A'],
   partsToServe: ['B'],
   async runDemo({ invoke, sleep, show }, roles) {

@@ -76,7 +76,7 @@ async function measureLab(id: string): Promise<number> {
   }
 }
 
-/** Returns SETs per second. Alternates between the labs, so that other load affects both equally. */
+/** Returns SETs per second. The labs alternate, so that other load affects both equally. */
 export async function benchRedisPort(): Promise<{ readonly lab4: number; readonly lab5: number }> {
   const lab4: number[] = [];
   const lab5: number[] = [];

@@ -2,7 +2,8 @@
 import type { Millis, NodeId } from '#harness';
 import { judgeRun, type Verdict } from '../../../cluster/judge-run.ts';
 import { readRun } from '../../../cluster/read-run.ts';
-import { detectStyle } from '../../../formats/text/terminal-style.ts';
+import { hasIndependentParts } from '../../../engine/parent/score/remaining-rows.ts';
+import { detectStyle, wrapText } from '../../../formats/text/terminal-style.ts';
 import { loadKit } from '../../../labs/run-scenario.ts';
 import { createPrinter } from '../../terminal/printer.ts';
 import { showRealRun } from '../../terminal/run-page.ts';
@@ -30,7 +31,8 @@ export async function checkRun(
   let shown = '';
   let logsAt = 0;
   const onProgress = (fraction: number): void => {
-    const line = `Checking the traces of all nodes (Ctrl-C skips this): ${Math.floor(fraction * 100)}%`;
+    const percent = Math.floor(fraction * 100);
+    const line = `Checking the traces of all nodes (Ctrl-C skips this): ${percent}%`;
     if (line === shown || performance.now() < logsAt) return;
     shown = line;
     if (!canRewriteLine) logsAt = performance.now() + LOG_EVERY;
@@ -60,7 +62,7 @@ export type VerdictReport = {
  * count as a failure.
  */
 export async function showVerdict(
-  { lab, clusterLab }: ClusterPlan,
+  { lab, clusterLab, unwrittenStep }: ClusterPlan,
   verdict: Verdict,
   { command, title, showsGuarantee, isShown = false }: VerdictReport,
 ): Promise<boolean> {
@@ -70,6 +72,15 @@ export async function showVerdict(
   const guarantee = showsGuarantee ? clusterLab.crashTest?.guarantee : undefined;
   print(...verdictLines(verdict, guarantee, kit.rules, style));
   const { lost, broken, later, end } = verdict;
+  const isUnfinished = lab.parts.some(
+    ({ id, challenge }) => !challenge && unwrittenStep?.startsWith(id),
+  );
+  if ((lost ?? broken) && isUnfinished && !hasIndependentParts(lab)) {
+    const caveat =
+      `This program is unfinished: step ${unwrittenStep} is not written yet. If the run had a ` +
+      'fault that only a later part handles, such as a restart, try again after that part.';
+    print(...wrapText(caveat, style.width));
+  }
   const findings = {
     ...(lost && { 'The wrong result': lost }),
     ...(broken && { 'The first broken rule': broken }),

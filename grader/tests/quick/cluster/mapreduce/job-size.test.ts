@@ -10,7 +10,8 @@ import { createTestFolder } from '../../../support/temp-folder.ts';
 
 test('the limits are those of the assignment', () => {
   const text = fs.readFileSync(path.join(ROOT, 'labs/lab2-mapreduce/README.md'), 'utf8');
-  const promise = `${MAX_PAIRS.toLocaleString('en')} pairs, which take at most ${MAX_PAIR_BYTES / 1e6} MB`;
+  const pairs = MAX_PAIRS.toLocaleString('en');
+  const promise = `${pairs} pairs, which take at most ${MAX_PAIR_BYTES / 1e6} MB`;
   expect(text.replaceAll(/\s+/g, ' ')).toContain(promise);
 });
 
