@@ -13,6 +13,7 @@ export const cluster: ClusterLab = {
   },
   createBoot: createWaitingBoot,
   createView: (_, role) => createServerView('servers', (role as unknown as NodeOptions).servers),
+  hasFixedDiskFormat: true,
   partsToStart: ['A'],
   partsToServe: ['B'],
   async runDemo({ invoke, sleep, show }, roles) {
@@ -23,5 +24,6 @@ export const cluster: ClusterLab = {
       for (const node of roles.keys()) void invoke(node, 'propose', `command ${n}`);
     }
   },
+  isAnswer: ({ value }) => value !== null,
   crashTest,
 };
