@@ -7,6 +7,7 @@ import { readGradeRequest } from '../../../cli/commands/grade/grade-request.ts';
 import { useResultCache } from '../../../practice/saved/result-cache.ts';
 import type { RunTask } from '../../../engine/protocol/messages.ts';
 import type { TaskRunner } from '../../../engine/parent/pool/host-pool.ts';
+import { readEarlierReport } from '../../../cli/commands/grade/verify-report.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { createTestFolder, writeFiles } from '../../support/temp-folder.ts';
 
@@ -139,7 +140,8 @@ test('--seed-key, or verifying a report from before 1.5.0, selects the old seeds
   });
   const read = (flags) => {
     const assignment = { target: { lab: findLab('lab1') }, settings: flags, hasDefaultTests: true };
-    const { salt, seedKey } = readGradeRequest(assignment, flags, { remarks: [] }).options;
+    const earlier = flags.verify && readEarlierReport(flags.verify);
+    const { salt, seedKey } = readGradeRequest(assignment, flags, { remarks: [] }, earlier).options;
     return { salt, seedKey };
   };
   expect(read({ 'seed-key': 'pepper' })).toEqual({ seedKey: 'pepper' });
