@@ -50,6 +50,7 @@ export class RunJudge {
           return check();
         }),
       holdScenario: run.holdScenario,
+      undecidedKeys: run.undecidedKeys,
       faultsInForce: run.faultsInForce,
       options: run.options,
     });

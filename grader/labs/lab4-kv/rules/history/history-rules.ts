@@ -17,7 +17,7 @@ type Context = RuleContext<typeof HISTORY_RULES>;
 
 export const historyRules = { rules: HISTORY_RULES, watch };
 
-function watch({ report }: Context): RunWatcher {
+function watch({ report, undecidedKeys }: Context): RunWatcher {
   const histories = new Map<Key, KeyHistory>();
   const expiries: ReplyEvent[] = [];
   return {
@@ -39,6 +39,8 @@ function watch({ report }: Context): RunWatcher {
       if (call.status !== 'ok' || call.isSessionRead) return;
       const history = histories.get(call.operation.key);
       const violation = history?.findViolation(call);
+      if (violation || history?.isExplained) undecidedKeys?.delete(call.operation.key);
+      else undecidedKeys?.add(call.operation.key);
       if (!history || !violation) return;
       const core = violation.core.flatMap((i) => history.calls[i] ?? []);
       const explanation = explainViolation(call, history.calls, core, violation.reason);

@@ -33,6 +33,11 @@ export class KeyHistory {
   readonly calls: StoreCall[] = [];
   #order: CallOrder | undefined = new CallOrder([]);
 
+  /** Whether the latest check found a linearization. */
+  get isExplained(): boolean {
+    return this.#order !== undefined;
+  }
+
   /**
    * Checks a call's result. Most calls simply extend the current linearization, and the full
    * checker runs only for those that don't. If the checker gives up, the next call tries again.
