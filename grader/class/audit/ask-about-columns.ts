@@ -233,17 +233,8 @@ function askAboutUnknownColumns(run: ColumnInputs, table: AuditedTable): string[
   ];
 }
 
-/** Asks about an assignment whose gradebook column the ledger has stopped recording. */
-const askAboutForgottenColumn = ({ session: { ledger }, items }: ColumnInputs): string[] =>
-  items.flatMap(({ name, column }) =>
-    column !== undefined && ledger.flags?.[name] && !ledger.flags[name]['column']
-      ? `? The table no longer records the column for ${name}. Pass --column ${quote(column)}.`
-      : [],
-  );
-
 export const askAboutColumns = (run: ColumnInputs, table: AuditedTable): string[] => [
   ...askAboutDroppedSuite(run),
-  ...askAboutForgottenColumn(run),
   ...askAboutTakenName(run),
   ...askAboutTakenColumn(run, table),
   ...askAboutNewWorksheet(run, table),
