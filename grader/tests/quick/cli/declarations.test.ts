@@ -27,10 +27,11 @@ test.each(declared)('%s accepts its examples, but no conflicts', (name, command)
       expect(() => read(flag)).toThrow(conflict.sentence);
       expect(Object.keys(read(flag, conflict.needs).flags)).toEqual([flag, conflict.needs]);
     } else {
-      for (const other of Object.keys(flags).filter((one) => one !== flag))
+      const own = [flag, ...listNeeded(flag)];
+      for (const other of Object.keys(flags).filter((one) => !own.includes(one)))
         if (conflict.allowsOnly.includes(other))
-          expect(() => read(flag, other, ...listNeeded(other))).not.toThrow();
-        else expect(() => read(flag, other)).toThrow(conflict.describe(other));
+          expect(() => read(...own, other, ...listNeeded(other))).not.toThrow();
+        else expect(() => read(...own, other)).toThrow(conflict.describe(other));
     }
   }
 });
