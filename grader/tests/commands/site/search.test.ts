@@ -11,7 +11,7 @@ const listTopFive = (query: string): string[] =>
     .map(({ section }) => section.href.replace(/-.*\.html/, ''));
 
 test.each([
-  ["Why can't a leader commit entries from earlier terms?", '13#figure-8-and-the-commit-rule'],
+  ["Why can't a leader commit entries from earlier terms?", '12#figure-8-and-the-commit-rule'],
   [
     'What is the difference between serializability and linearizability?',
     '20#serializability-and-linearizability',
@@ -63,7 +63,7 @@ test.each(['', '?!', 'zzyzx'])('"%s" finds nothing', (query) => {
 test.each([
   ['linearizable', /^(17|glossary)/],
   ['commitIndex', /^(12|glossary)/],
-  ['Figure 8', /^13#figure-8/],
+  ['Figure 8', /^12#figure-8/],
   ['raft/one-vote', /^lab3#one-vote/],
 ])('the first result for "%s" explains it', (query, place) => {
   expect(listTopFive(query)[0]).toMatch(place);

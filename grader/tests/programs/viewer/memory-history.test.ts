@@ -31,7 +31,7 @@ const scenario = defineScenario({
   witnesses: {},
   steps: ['A1'],
   async run(story: RaftStory) {
-    story.startServers(1);
+    story.startServers(2, { puppets: ['n2'] });
     const call = () => void story.world.invoke('n1', 'snapshot');
     const write = () => void story.world.invoke('n1', 'transferLeadership', 'n1');
     for (const act of [
