@@ -35,7 +35,7 @@ test('without a type error, the screen has the rule, and the hint adds the helpe
     editSource(sample, 'await this.env.sleep(within)', 'this.env.sleep(within)'),
   );
   const screen = await grade();
-  expect(screen).toMatch(/^✗ honest-outcome [^]*^ +call, labs\/lab1-rpc\/client\.ts:\d+/m);
+  expect(screen).toMatch(/^✗ honest-outcome [^]*^ +giveUp, labs\/lab1-rpc\/client\.ts:\d+/m);
   expect((await course.run(['hint'])).out).toMatch(/^Hint 1 [^]*^ +call, [^]* endAfter, /m);
   expect(screen).not.toContain('type error');
 });
