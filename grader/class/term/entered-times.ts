@@ -72,15 +72,15 @@ function listCandidates(
   return [...new Map(candidates.map((one) => [digestProgram(one, lab), one])).values()];
 }
 
-/**
- * Whether a late time could be for something other than this attempt, which counts as on time: a
- * second copy of its code, or a new attempt in a download that hasn't been graded yet.
- */
-function couldMeanOther({ row, isLate }: TimedRow, attempt: Attempt, lab: Lab): boolean {
-  const isNamed = row.submission === nameVersion(attempt, digestProgram(attempt, lab));
-  const isDoubtful = isOnlyInLedger(attempt) || attempt.history?.entries[lab.id]?.isResent === true;
-  return isLate && isDoubtful && isAssumedOnTime(attempt, lab) && !isNamed;
-}
+/** Whether a row would make late an attempt that counts as on time, without naming its version. */
+const overturnsOnTime = ({ row, isLate }: TimedRow, attempt: Attempt, lab: Lab): boolean =>
+  isLate &&
+  isAssumedOnTime(attempt, lab) &&
+  row.submission !== nameVersion(attempt, digestProgram(attempt, lab));
+
+/** Whether a time could be for a second copy of this code, or for a download still to be graded. */
+const couldMeanOther = (attempt: Attempt, lab: Lab): boolean =>
+  isOnlyInLedger(attempt) || attempt.history?.entries[lab.id]?.isResent === true;
 
 function showVersion(attempt: Attempt, lab: Lab): string {
   const { downloadPath = '', replacedIn } = attempt.history?.entries[lab.id] ?? {};
@@ -101,17 +101,23 @@ function explainOpenRow(label: string, candidates: readonly Attempt[], lab: Lab)
   return `${doubt} If the row is for new code, grade its download. Otherwise, delete the row.`;
 }
 
-/** Ties a student's new rows to their versions, and returns a question about each of the rest. */
+/** Ties a student's new rows to their versions, and returns the questions about them. */
 function assignRows(rows: readonly TimedRow[], versions: Cells, label: string, lab: Lab): string[] {
   const open = rows
     .filter(({ key, attempts }) => !versions[key] && attempts.length > 0)
     .map((timed) => ({ timed, candidates: listCandidates(timed, rows, versions, lab) }));
-  const settled = open.flatMap(({ timed, candidates: [attempt, other] }) =>
-    attempt && !other && !couldMeanOther(timed, attempt, lab) ? { timed, attempt } : [],
-  );
-  for (const { timed, attempt } of settled) versions[timed.key] = digestProgram(attempt, lab);
-  // A row that has taken one version may leave only one for a different row.
-  if (settled.length > 0) return assignRows(rows, versions, label, lab);
+  for (const { timed, candidates } of open) {
+    const [attempt, other] = candidates;
+    if (!attempt || other) continue;
+    const isOverturned = overturnsOnTime(timed, attempt, lab);
+    if (isOverturned && couldMeanOther(attempt, lab)) continue;
+    versions[timed.key] = digestProgram(attempt, lab);
+    const question =
+      `? ${timed.row.location} makes ${showVersion(attempt, lab)} late, which counted as on time. ` +
+      'If the row is for new code, undo this run, and grade that download first.';
+    // A row that has taken one version may leave only one for a different row.
+    return [...(isOverturned ? [question] : []), ...assignRows(rows, versions, label, lab)];
+  }
   return open.map(
     ({ timed, candidates }) =>
       `? ${timed.row.location} wasn't applied: ${explainOpenRow(label, candidates, lab)}`,

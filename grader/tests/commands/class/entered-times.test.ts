@@ -114,3 +114,16 @@ test("a row for an undone attempt doesn't pass to the first attempt", async () =
   expect((await grade('in', undefined, row('ada.zip', LATE))).result).toEqual([0, '50']);
   expect((await grade('late', undefined, row('ada.zip', LATE))).result).toEqual([0, '90']);
 });
+
+test.each(['ada.zip', ''])('row "%s": making on-time work late needs review once', async (name) => {
+  const { top, grade } = await start([]);
+  const { result, said } = await grade('in', undefined, row(name, LATE));
+  expect(result).toEqual([1, '45']);
+  expect(said).toContain('which counted as on time');
+  expect((await grade('in', undefined, row(name, LATE))).result).toEqual([0, '45']);
+
+  // The row was meant for a late fix, so do what the question says.
+  await captureOutput(() => restoreCommand([`${top}/grades.before.csv`]));
+  expect((await grade('late', work(40), row(name, LATE))).result).toEqual([0, '50']);
+  expect((await grade('in', undefined, row(name, LATE))).result).toEqual([0, '50']);
+});
