@@ -19,7 +19,10 @@ const toPlace = ({ run, line }: Candidate): string => `${run.file}:${line.line}`
 const keepFirstOfPlace = (candidates: readonly Candidate[]): Candidate[] =>
   [...groupBy(candidates, toPlace).values()].map(([first]) => first);
 
-/** Lists an event's lines, latest first. Each is from the cited call, or else the last one. */
+/**
+ * Lists an event's lines, starting with those nearest to what the rule cites: the last ones, unless
+ * it asks about the event itself. Each is from the cited call, or else the last one.
+ */
 function listEventLines(
   excerpt: CodeExcerpt,
   isWanted: (candidate: Candidate) => boolean,
@@ -28,7 +31,10 @@ function listEventLines(
   const all = lastCallFirst
     .toSorted((a, b) => Number(!!b.isCited) - Number(!!a.isCited))
     .flatMap((run) => run.lines.map((line) => ({ excerpt, run, line })));
-  return keepFirstOfPlace(all.filter(isWanted)).toSorted((a, b) => b.line.order - a.line.order);
+  const direction = excerpt.isFocus ? 1 : -1;
+  return keepFirstOfPlace(all.filter(isWanted)).toSorted(
+    (a, b) => direction * (a.line.order - b.line.order),
+  );
 }
 
 /** Whether the line threw, called the code that threw, or wrote the field that it used. */

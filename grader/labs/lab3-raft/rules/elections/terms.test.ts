@@ -35,6 +35,8 @@ describe('leader-votes, election-safety', () => {
     old.deliver(vote);
     old.append('n1', 'n3', 2, [0, 0]);
     expect(old.brokenRules).toEqual(['leader-votes']);
+    const counted = old.violations.at(-1)?.proof.find(({ isFocus }) => isFocus);
+    expect(counted?.text).toBe("receives n2's vote for term 1");
   });
 
   test("doesn't count a vote that arrives after the call has timed out", () => {

@@ -134,10 +134,9 @@ test('a turn links to the turns that sent its message and began its wait', async
   expect(voter?.cause?.text).toContain(`receives from ${reply?.node}: RequestVote`);
   expect(reply?.resumes).toEqual([voter?.sender]);
   assert(trace.run.violation);
-  // The new leader's heartbeats ran later, and fill a short report.
-  const report = reportCodeLines(code, style, 60, false);
+  const report = reportCodeLines(code, style, 20, false);
   expect(report.join('\n')).toMatch(/^ {4}isMajority, .*\n.*count > 1[^«]*« 2 > 1: true/m);
-  expect(report.length).toBeLessThanOrEqual(60);
+  expect(report.length).toBeLessThanOrEqual(20);
   const hint = codeHintLines(recording, trace.run.violation, style);
   expect(hint.join('\n')).toContain('count > 1');
   expect(hint.length).toBeLessThanOrEqual(170);
@@ -147,7 +146,7 @@ test('a turn links to the turns that sent its message and began its wait', async
   const events = hint.flatMap((line) => /^ {2}\S.*( at \d.*)/.exec(line)?.[1] ?? []);
   expect(events.length).toBeGreaterThan(1);
   expect(events, 'and has each event once').toEqual([...new Set(events)]);
-  expect(hinted).toContain(reported[0]);
+  expect(hinted).toEqual(expect.arrayContaining(reported));
   expect(text).toContain('count > 1');
 });
 
