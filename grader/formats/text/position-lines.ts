@@ -24,8 +24,8 @@ export function positionLines({ steps, next }: LabStatus, style: TerminalStyle):
 }
 
 /**
- * Describes the steps that have regressed. Only those that failed in this run are called "broken
- * now", because the others may have been fixed since they were last graded.
+ * Describes the steps that have regressed. It names only those that failed in this run, because
+ * the others may have been fixed since they were last graded.
  */
 function describeBroken(broken: readonly StepStatus[]): string {
   const graded = broken.filter(({ lastResult }) => lastResult === 'failure');
@@ -33,5 +33,6 @@ function describeBroken(broken: readonly StepStatus[]): string {
   if (!first) return '';
   const isOne = others.length === 0;
   const names = isOne ? `${first.id} (${first.title})` : graded.map(({ id }) => id).join(', ');
-  return `${names} ${isOne ? 'was complete, but is' : 'were complete, but are'} broken now.`;
+  const verb = isOne ? 'fails' : 'fail';
+  return `${names} passed earlier, but ${verb} now.`;
 }

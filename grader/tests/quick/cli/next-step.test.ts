@@ -184,7 +184,7 @@ test('a regression sends the student back to the broken step only', () => {
     { ...gradeWith(['pass', 'fail', 'fail']), record },
     style,
   );
-  expect(line).toMatch(/^B1 \(.*\) was complete, but is broken now\.$/);
+  expect(line).toMatch(/^B1 \(.*\) passed earlier, but fails now\.$/);
   expect(others).toEqual([]);
 });
 

@@ -133,7 +133,7 @@ export class Student {
 
   async #undoMistakes(report: string): Promise<string | undefined> {
     expect(this.#mistakes, 'a worked answer fails').not.toEqual([]);
-    if (report.includes('broken now')) {
+    if (report.includes('passed earlier')) {
       const [command = 'none'] = /reset \w+ -- --restore \S+/.exec(report) ?? [];
       const edits = await this.#run(command);
       expect(edits).toContain(this.#mistakes[0].to.replace('$&', '').trim());
