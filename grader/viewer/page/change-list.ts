@@ -3,8 +3,8 @@ import {
   describeValues,
   isDecrease,
   listChangingLines,
-} from '../../engine/parent/evidence/memory/describe-change.ts';
-import type { Change } from '../../engine/parent/evidence/memory/list-changes.ts';
+} from '../../engine/parent/memory/describe-change.ts';
+import type { Change } from '../../engine/parent/memory/list-changes.ts';
 import type { Recording } from '../../engine/protocol/recording.ts';
 import { escapeControlChars } from '../../util/escape-control-chars.ts';
 import type { PlacedChange } from '../run/memory-history.ts';

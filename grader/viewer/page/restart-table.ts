@@ -1,6 +1,6 @@
 /** Shows what a crash lost: a node's variables before it, beside those after the restart. */
-import { previewBoth } from '../../engine/parent/evidence/memory/describe-change.ts';
-import { previewCopy } from '../../engine/parent/evidence/memory/preview-copy.ts';
+import { previewBoth } from '../../engine/parent/memory/describe-change.ts';
+import { previewCopy } from '../../engine/parent/memory/preview-copy.ts';
 import { escapeControlChars } from '../../util/escape-control-chars.ts';
 import { compareRestart, type ComparedVariable } from '../run/compare-restart.ts';
 import type { Restart } from '../run/memory-history.ts';

@@ -1,6 +1,6 @@
 /** Lists the changes of the variable that the reader follows, and steps through them. */
 import type { TimelineLabels } from '#harness';
-import { isDecrease } from '../../engine/parent/evidence/memory/describe-change.ts';
+import { isDecrease } from '../../engine/parent/memory/describe-change.ts';
 import { describeCoverage } from '../../engine/protocol/memory.ts';
 import { escapeControlChars } from '../../util/escape-control-chars.ts';
 import { describeMoment } from '../run/describe-row.ts';

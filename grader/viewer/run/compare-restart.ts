@@ -1,5 +1,5 @@
-import type { Change, Comparison } from '../../engine/parent/evidence/memory/list-changes.ts';
-import { findChild, joinPath } from '../../engine/parent/evidence/memory/pair-children.ts';
+import type { Change, Comparison } from '../../engine/parent/memory/list-changes.ts';
+import { findChild, joinPath } from '../../engine/parent/memory/pair-children.ts';
 import type { Value } from '../../engine/protocol/value-table.ts';
 
 export type ComparedVariable = Omit<Change, 'lines'>;

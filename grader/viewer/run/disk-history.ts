@@ -1,7 +1,7 @@
 import type { Cells, Millis, NodeId } from '#harness';
 import type { TimelineEvent } from '../../../labs/harness/timeline/history.ts';
-import type { Comparison } from '../../engine/parent/evidence/memory/list-changes.ts';
-import { DISK } from '../../engine/parent/evidence/memory/list-variables.ts';
+import type { Comparison } from '../../engine/parent/memory/list-changes.ts';
+import { DISK } from '../../engine/parent/memory/list-variables.ts';
 import { MAX_ITEMS } from '../../engine/protocol/memory.ts';
 import { ValueTable, type Value } from '../../engine/protocol/value-table.ts';
 import { findLastUpTo } from './find-last.ts';

@@ -2,11 +2,8 @@ import type { BootNode, Cells } from '#harness';
 import { setProbedHeap } from '../../../engine/host/probes/code-probes.ts';
 import { copyMemory } from '../../../engine/host/probes/memory/copy-memory.ts';
 import { NodeHeap } from '../../../engine/host/probes/memory/node-heap.ts';
-import type { Snapshot } from '../../../engine/parent/evidence/memory/list-changes.ts';
-import {
-  describeNodeState,
-  type NodeState,
-} from '../../../engine/parent/evidence/memory/list-variables.ts';
+import type { Snapshot } from '../../../engine/parent/memory/list-changes.ts';
+import { describeNodeState, type NodeState } from '../../../engine/parent/memory/list-variables.ts';
 import { ValueTable, type Value } from '../../../engine/protocol/value-table.ts';
 
 type Copies = { readonly memory: Snapshot | undefined; readonly disk: Value | undefined };

@@ -4,7 +4,7 @@ import { defineScenario, type RaftStory } from '#kit/lab3';
 import {
   describeChange,
   listChangingLines,
-} from '../../../engine/parent/evidence/memory/describe-change.ts';
+} from '../../../engine/parent/memory/describe-change.ts';
 import { windowCodeLines } from '../../../formats/text/code-lines.ts';
 import { createStyle } from '../../../formats/text/terminal-style.ts';
 import type { Scenario } from '../../../kit/scenario.ts';

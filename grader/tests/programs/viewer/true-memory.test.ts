@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createDice, nameEvent, type TraceEvent, type World } from '#harness';
 import type { RaftCells } from '../../../../labs/lab3-raft/types.ts';
-import type { Variable } from '../../../engine/parent/evidence/memory/list-variables.ts';
+import type { Variable } from '../../../engine/parent/memory/list-variables.ts';
 import { createSeed } from '../../../engine/protocol/seeds.ts';
 import { escapeControlChars } from '../../../util/escape-control-chars.ts';
 import { readSuite } from '../../../engine/parent/scenarios/suite.ts';

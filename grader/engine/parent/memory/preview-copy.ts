@@ -1,4 +1,4 @@
-import type { Value } from '../../../protocol/value-table.ts';
+import type { Value } from '../../protocol/value-table.ts';
 
 /** A preview gets no more entries once it has about this many characters. */
 const PREVIEW_LENGTH = 76;

@@ -1,7 +1,7 @@
 /** Compares two copies of a node's memory or disk, and finds the lines that made them differ. */
-import type { MemoryRecording, MemoryState, Write } from '../../../protocol/memory.ts';
-import type { CodeLocation } from '../../../protocol/recording.ts';
-import { ValueTable, type Value } from '../../../protocol/value-table.ts';
+import type { MemoryRecording, MemoryState, Write } from '../../protocol/memory.ts';
+import type { CodeLocation } from '../../protocol/recording.ts';
+import { ValueTable, type Value } from '../../protocol/value-table.ts';
 import { isUnknown, joinPath, pairChildren, type Pair } from './pair-children.ts';
 
 /** A variable, a field or an item that was added, removed or given a different value. */

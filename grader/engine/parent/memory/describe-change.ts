@@ -1,6 +1,6 @@
-import type { Recording } from '../../../protocol/recording.ts';
-import type { Value } from '../../../protocol/value-table.ts';
-import { toFileName } from '../turn-listing.ts';
+import type { Recording } from '../../protocol/recording.ts';
+import type { Value } from '../../protocol/value-table.ts';
+import { toFileName } from '../evidence/turn-listing.ts';
 import type { Change } from './list-changes.ts';
 import { isUnknown } from './pair-children.ts';
 import { clipMiddle, previewCopy } from './preview-copy.ts';

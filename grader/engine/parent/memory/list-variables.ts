@@ -1,6 +1,6 @@
 /** Turns a copy of a node's values into text, and marks what differs from the copy before it. */
-import { CONSTANTS } from '../../../protocol/memory.ts';
-import type { Value } from '../../../protocol/value-table.ts';
+import { CONSTANTS } from '../../protocol/memory.ts';
+import type { Value } from '../../protocol/value-table.ts';
 import type { Snapshot } from './list-changes.ts';
 import { findChild, isUnknown, joinPath } from './pair-children.ts';
 import { previewCopy } from './preview-copy.ts';

@@ -1,6 +1,6 @@
 /** Matches the parts of a value with those of an earlier copy, and names them. */
-import { NOT_RECORDED } from '../../../protocol/memory.ts';
-import type { Value } from '../../../protocol/value-table.ts';
+import { NOT_RECORDED } from '../../protocol/memory.ts';
+import type { Value } from '../../protocol/value-table.ts';
 
 /** A child as it was and as it is. It is missing on one side if it was added or removed. */
 export type Pair = {
