@@ -49,6 +49,12 @@ export const listOutdatedFailures = (
   codeHash: string,
 ): string[] => [...stepFailures].flatMap(([step, hash]) => (hash === codeHash ? [] : step));
 
+/** Lists the parts with a scenario that has no result, as after continuing from an answer. */
+const listUngradedParts = ({ parts }: GradingHistory['lab'], { results }: LabHistory): string[] =>
+  parts
+    .filter(({ scenarios }) => scenarios.some((id) => results.get(id)?.verdict === 'not-started'))
+    .map(({ id }) => id);
+
 /** Says what a history means for the code whose hash is `codeHash`. */
 export const applyToCode = (
   lab: GradingHistory['lab'],
@@ -63,7 +69,7 @@ export const applyToCode = (
   verdicts: new Map([...history.results].map(([id, { verdict }]) => [id, verdict])),
   outdatedSteps: listOutdatedSteps(history, codeHash),
   outdatedFailures: listOutdatedFailures(history, codeHash),
-  unprovenParts: listUnprovenParts(lab, history.passes),
+  unprovenParts: [...listUnprovenParts(lab, history.passes), ...listUngradedParts(lab, history)],
 });
 
 export const computeHistoryStatus = (

@@ -126,6 +126,16 @@ test('progress and hints follow a reset, and come back with the files', async ()
   expect(await readProgress()).toBe(before);
 });
 
+test("an answer's code has no points and no finished part until it is graded", async () => {
+  course.write(CLIENT, `${answerClient}// Mine.\n`);
+  await run('grade lab1a', 1);
+  await run('reset lab1b1 --answer --yes');
+  expect(await run('progress')).toMatch(/ 0\/100 .* A 5\/5 {2}B 1\/4[^]*Next: step B2/);
+  await run('grade lab1a');
+  expect(await run('progress')).toMatch(/ 25\/100 .* A ✓/);
+  await run('reset lab1 --yes');
+});
+
 test('an independent part runs without the other parts, and leaves them alone', async () => {
   expect(await run('solution lab7c2')).toMatch(/^Answer C:/);
   await run('grade lab7c1 --seeds 1 --entry .grades/answers/lab7c');
