@@ -113,8 +113,8 @@ function assignRows(rows: readonly TimedRow[], versions: Cells, label: string, l
     if (isOverturned && couldMeanOther(attempt, lab)) continue;
     versions[timed.key] = digestProgram(attempt, lab);
     const question =
-      `? ${timed.row.location} makes ${showVersion(attempt, lab)} late, which counted as on time. ` +
-      'If the row is for new code, undo this run, and grade that download first.';
+      `? ${timed.row.location} makes ${showVersion(attempt, lab)} late, which counted as on ` +
+      'time. If the row is for new code, undo this run, and grade that download first.';
     // A row that has taken one version may leave only one for a different row.
     return [...(isOverturned ? [question] : []), ...assignRows(rows, versions, label, lab)];
   }

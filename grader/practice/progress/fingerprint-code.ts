@@ -1,4 +1,4 @@
-import { hashText } from '#harness';
+import { hashText } from '../../../labs/harness/data/random.ts';
 
 /** Matches a comment, a string, a name or any other character, except for `,` and `;`. */
 const TOKEN = /\/\/.*|\/\*[^]*?\*\/|(['"])((?:\\.|(?!\1)[^\\\n])*)\1|([A-Za-z_$][\w$]*)|[^\s,;]/g;

@@ -1,11 +1,11 @@
-import { isolateHistory } from '@codemirror/commands';
+import { invertedEffects, isolateHistory } from '@codemirror/commands';
 import { foldedRanges, unfoldEffect } from '@codemirror/language';
 import {
   EditorState,
+  StateEffect,
   Transaction,
   type ChangeSpec,
   type Extension,
-  type StateEffect,
 } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { LineMark } from '../../../viewer/run/line-marks.ts';
@@ -22,6 +22,11 @@ function findChange(was: string, is: string): ChangeSpec {
   while (from + tail < most && was.at(-1 - tail) === is.at(-1 - tail)) tail++;
   return { from, to: was.length - tail, insert: is.slice(from, is.length - tail) };
 }
+
+/** Marks a change that replaced the file, and any undo or redo of that change. */
+const REPLACEMENT = StateEffect.define();
+const findReplacement = ({ effects }: Transaction): StateEffect<unknown>[] =>
+  effects.filter((effect) => effect.is(REPLACEMENT));
 
 type OpenFile = {
   readonly state: EditorState;
@@ -134,7 +139,11 @@ export class CodePane {
     // Undo must leave another tab's typing alone.
     const isUndoable = Transaction.addToHistory.of(this.#work.isChangedHere(this.path));
     const annotations = [isolateHistory.of('full'), isUndoable];
-    this.view.dispatch({ changes: findChange(was, is), annotations });
+    this.view.dispatch({
+      changes: findChange(was, is),
+      annotations,
+      effects: REPLACEMENT.of(null),
+    });
     this.#isFollowing = false;
   }
 
@@ -149,9 +158,13 @@ export class CodePane {
         EditorView.scrollHandler.of((_, { head }) => this.#centerIfPinned(head)),
         EditorState.readOnly.of(isGiven),
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
-        EditorView.updateListener.of(({ docChanged, state }) => {
+        invertedEffects.of(findReplacement),
+        EditorView.updateListener.of(({ docChanged, state, transactions }) => {
           if (docChanged) this.#pinned = undefined;
-          if (docChanged && !this.#isFollowing) this.#work.write(path, state.doc.toString());
+          if (!docChanged || this.#isFollowing) return;
+          const text = state.doc.toString();
+          if (transactions.flatMap(findReplacement).length === 0) this.#work.write(path, text);
+          else this.#work.replace({ [path]: text });
         }),
       ],
     });

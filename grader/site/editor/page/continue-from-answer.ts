@@ -1,50 +1,45 @@
 /** A worked answer's button, which does in the editor what `npm run reset -- --answer` does. */
 import type { AnswerPrograms } from '../../answers/answer-programs.ts';
-import type { EditorContext } from '../text/commands.ts';
-import { readHistory, type GradeHistory } from '../../storage/history.ts';
-import { hashProgramFiles } from '../work/passes.ts';
-import type { PassingVersion, PassingVersions } from '../work/passing-versions.ts';
-import { planAnswerCode, planAnswerHistory } from '../work/plan-answer.ts';
-import type { SafeStorage } from '../../storage/safe-storage.ts';
-import type { Work } from '../work/work.ts';
-import { find, loadScript, type Act } from './elements.ts';
+import { readHistory } from '../../storage/history.ts';
+import type { Files } from '../editor-data.ts';
+import { hashProgramFiles, identifyFiles } from '../work/passes.ts';
+import type { PassingVersion } from '../work/passing-versions.ts';
+import { planAnswerCode, planAnswerPosition } from '../work/plan-answer.ts';
+import { find, loadScript } from './elements.ts';
 import { hideNotice, showNotice } from './notices.ts';
+import type { ResultsContext } from './results-context.ts';
 
 /** Hide this notice once the student moves on, or its Undo would set aside their newer work. */
 export const ANSWER_NOTICE = 'answer';
 
-export type AnswerContext = {
-  readonly place: EditorContext;
-  readonly storage: SafeStorage;
-  readonly work: Work;
-  readonly passingVersions: PassingVersions;
+export type AnswerContext = ResultsContext & {
   readonly restoreVersion: (version: PassingVersion) => void;
-  readonly replaceHistory: (history: GradeHistory) => void;
-  readonly act: Act;
 };
 
 /**
- * Saves the whole lab with its progress, so that one click brings both back. Each replaced file
- * also gets the usual backup, which never expires.
+ * Saves the whole lab, so that one click brings it back. If its files are still as an earlier
+ * answer left them, the student's own code is in that answer's backup.
+ * @param next the files that the answer will leave
  */
-function backUp({ place, storage, work, passingVersions }: AnswerContext, answer: string) {
+function backUp(context: AnswerContext, answer: string, next: Files): PassingVersion {
+  const { place, storage, work, passingVersions } = context;
   const { lab, labs } = place;
   const files = work.readLab(lab);
-  const version: PassingVersion = {
-    lab: lab.id,
-    stamp: hashProgramFiles(files, labs),
-    time: Date.now(),
-    steps: [],
-    files,
-    replaced: { answer, history: readHistory(storage, lab) },
-  };
+  const stamp = hashProgramFiles(files, labs);
+  const earlier = passingVersions
+    .list()
+    .find(({ replaced }) => replaced?.by === identifyFiles(files));
+  const own = earlier ?? { lab: lab.id, stamp, time: Date.now(), steps: [], files };
+  const by = identifyFiles(next);
+  const replaced = earlier?.replaced ?? { answer, history: readHistory(storage, lab) };
+  const version = { ...own, replaced: { ...replaced, by } };
   passingVersions.keep(version);
   return version;
 }
 
 /** @param id the answer's step, or its part if that is independent */
 export async function continueFromAnswer(context: AnswerContext, id: string): Promise<void> {
-  const { place, storage, work, restoreVersion, replaceHistory, act } = context;
+  const { place, storage, work, replaced, restoreVersion } = context;
   const { lab } = place;
   const programs = await loadScript<AnswerPrograms>(`answers/${lab.id}-programs`).catch(() => {});
   if (!programs) {
@@ -55,24 +50,21 @@ export async function continueFromAnswer(context: AnswerContext, id: string): Pr
   work.refresh();
   const current = work.readLab(lab);
   const files = planAnswerCode(lab, current, programs, id);
-  // Pressing the button twice mustn't replace the way back with a backup of the answer itself.
-  if (Object.keys({ ...current, ...files }).some((path) => current[path] !== files[path])) {
-    const version = backUp(context, id);
-    work.replaceLab(lab, files);
-    hideNotice('kept');
-    showNotice(ANSWER_NOTICE, {
-      text:
-        `You now have the code of answer ${id}. To get your own code back, press Undo now, ` +
-        'or restore it from “Earlier versions” at any time.',
-      guarded: 'Undo',
-      buttons: {
-        Undo: () => restoreVersion(version),
-        'Earlier versions': () => find('versions').click(),
-      },
-    });
-    find('notices').scrollIntoView({ block: 'nearest' }); // On a phone, the page scrolls.
-  }
-  replaceHistory(planAnswerHistory(lab, readHistory(storage, lab), id));
-  const part = id.charAt(0);
-  act({ kind: 'grade', selection: id === part ? { part } : { part, step: id } });
+  replaced.remember(lab, files, planAnswerPosition(lab, readHistory(storage, lab), files, id));
+  const version =
+    identifyFiles(current) === identifyFiles(files) ? undefined : backUp(context, id, files);
+  work.replaceLab(lab, files);
+  if (!version) return;
+  hideNotice('kept');
+  showNotice(ANSWER_NOTICE, {
+    text:
+      `You now have the code of answer ${id}. To get your own code back, press Undo now, ` +
+      'or restore it from “Earlier versions” at any time.',
+    guarded: 'Undo',
+    buttons: {
+      Undo: () => restoreVersion(version),
+      'Earlier versions': () => find('versions').click(),
+    },
+  });
+  find('notices').scrollIntoView({ block: 'nearest' }); // On a phone, the page scrolls.
 }

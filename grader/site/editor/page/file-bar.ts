@@ -22,15 +22,17 @@ export class FileBar {
       this.#given.append(html('option', { value: path }, this.nameFile(path)));
     this.#given.addEventListener('change', () => code.open(this.#given.value));
     onClick('add', () => this.#askName('Add a file', (path) => work.write(path, '')));
-    onClick('rename', () => this.#askName('Rename the file', (path) => this.#moveTo(path)));
-    onClick('delete', () => work.remove(code.path));
+    onClick('rename', () =>
+      this.#askName('Rename the file', (path) => work.rename(code.path, path)),
+    );
+    onClick('delete', () => work.replace({ [code.path]: undefined }));
     onClick('reset', () => this.#reset());
     for (const id of ['rename', 'delete', 'reset']) guardButton(find(id));
   }
 
   #reset(): void {
     const { path, view } = this.#code;
-    this.#work.replace(path, this.#work.findSkeleton(path) ?? '');
+    this.#work.replace({ [path]: this.#work.findSkeleton(path) ?? '' });
     view.focus();
     const text = `${this.nameFile(path)} was reset to its skeleton. To undo, press Ctrl+Z (⌘Z).`;
     showNotice('kept', { text, buttons: { 'Earlier versions': () => find('versions').click() } });
@@ -64,12 +66,6 @@ export class FileBar {
     find('file').textContent = isGiven ? `${open} is a given file (read-only)` : open;
     find('rename').hidden = find('delete').hidden = !isAdded || !own.includes(open);
     find('reset').hidden = isAdded || !this.#work.isEdited(open);
-  }
-
-  #moveTo(path: string): void {
-    const from = this.#code.path;
-    this.#work.write(path, this.#work.read(from) ?? '');
-    this.#work.remove(from, 'renamed');
   }
 
   #askName(title: string, create: (path: string) => void): void {

@@ -96,13 +96,10 @@ export class ReportPane {
   }
 
   #offerRestore(step: string): HTMLElement[] {
-    const { place, work, passingVersions, act } = this.#context;
+    const { place, work, passingVersions } = this.#context;
     const version = passingVersions.find(place.lab.id, step);
     if (!version) return [];
-    const restore = (): void => {
-      work.replaceLab(place.lab, version.files);
-      act({ kind: 'grade', selection: { part: step.charAt(0), step } });
-    };
+    const restore = (): void => work.replaceLab(place.lab, version.files);
     return [
       guardButton(button(`Restore the code that passed ${step}`, restore, { class: 'inline' })),
     ];

@@ -1,5 +1,6 @@
 import type { EditorContext } from '../text/commands.ts';
 import type { PassingVersions } from '../work/passing-versions.ts';
+import type { ReplacedProgress } from '../work/replaced-progress.ts';
 import type { SafeStorage } from '../../storage/safe-storage.ts';
 import type { ViewSettings } from '../work/view-settings.ts';
 import type { Work } from '../work/work.ts';
@@ -17,6 +18,7 @@ export type ResultsContext = {
   readonly work: Work;
   readonly program: ProgramFiles;
   readonly passingVersions: PassingVersions;
+  readonly replaced: ReplacedProgress;
   readonly guide: Guide;
   readonly code: CodePane;
   readonly types: TypeHelp;

@@ -46,7 +46,7 @@ function createVersion(version: EarlierVersion, work: Work, onRestore: () => voi
   const words = ` ${formatTime(time)}, ${REASONS[reason] ?? 'kept'}`;
   const item = html('details', {}, html('summary', {}, html('b', {}, path.slice(5)), words));
   const restore = (): void => {
-    work.replace(path, text);
+    work.replace({ [path]: text });
     onRestore();
   };
   const forget = (): void => {

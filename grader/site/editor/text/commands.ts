@@ -6,6 +6,8 @@ import type { EditorData, EditorLab } from '../editor-data.ts';
 export type GradeSelection = {
   readonly part?: string;
   readonly step?: string;
+  /** Several steps, in order, in place of `part` and `step`. */
+  readonly steps?: readonly string[];
   readonly scenario?: string;
   readonly seeds?: number;
   readonly isOnReference?: boolean;
@@ -33,9 +35,10 @@ export const hasScenario = (lab: EditorLab, id: string): boolean =>
   findPartOfScenario(lab, id) !== undefined;
 
 export function describeSelection(
-  { part, step, scenario, seeds }: GradeSelection,
+  { part, steps = [], step = steps[0], scenario, seeds }: GradeSelection,
   lab: string,
 ): string {
+  if (steps.length > 1) return `steps up to ${steps.at(-1)}`;
   const what = scenario ?? (step ? `step ${step}` : part ? `part ${part}` : nameLab(lab));
   return seeds === undefined ? what : `${what} with ${seeds} seeds`;
 }

@@ -23,6 +23,10 @@ export function hashProgramFiles(files: Files, labs: readonly EditorLab[]): stri
   return `${text.length}-${hashText(text).toString(36)}`;
 }
 
+/** Identifies a lab's files by their exact text, in any order. */
+export const identifyFiles = (files: Files): string =>
+  hashProgramFiles(Object.fromEntries(Object.entries(files).toSorted()), []);
+
 type Part = EditorLab['parts'][number];
 
 /** Whether the code with hash `codeHash` has passed all of a part's scenarios. */

@@ -4,7 +4,8 @@ import { KnownTexts } from '../../../programs/answers/known-texts.ts';
 import { planAnswerFiles } from '../../../programs/answers/plan-files.ts';
 import type { EditorLab, Files } from '../editor-data.ts';
 import type { AnswerPrograms, PackedProgram } from '../../answers/answer-programs.ts';
-import type { GradeHistory } from '../../storage/history.ts';
+import { fingerprintCode } from '../../../practice/progress/fingerprint-code.ts';
+import type { Position } from './replaced-progress.ts';
 import { folderOf } from './work.ts';
 
 /**
@@ -33,41 +34,23 @@ export function planAnswerCode(
   return Object.fromEntries([...next].map(([file, text]) => [folder + file, text]));
 }
 
-const keepKeys = <T>(record: Readonly<Record<string, T>> = {}, isKept: (key: string) => boolean) =>
-  Object.fromEntries(Object.entries(record).filter(([key]) => isKept(key)));
-
 /**
- * Takes away the results of the replaced code. The steps before the answer count as done, so
- * grading the answer's own step rechecks them, and earns their points.
+ * Says how far an answer's code goes. An independent part's answer leaves the other parts' steps.
+ * @param files the lab's files, with the answer in place
  */
-export function planAnswerHistory(
+export function planAnswerPosition(
   { parts }: EditorLab,
-  history: GradeHistory,
+  current: Position,
+  files: Files,
   id: string,
-): GradeHistory {
-  const independent = parts.filter((part) => part.id === id);
-  const replaced = independent.length > 0 ? independent : parts;
-  const steps = replaced.flatMap((part) => part.steps.map((step) => step.id));
-  const done = steps.slice(0, Math.max(0, steps.indexOf(id)));
-  const isOfOtherPart = (key: string): boolean => !replaced.some((part) => key.startsWith(part.id));
-  const stillPasses = (scenario: string): boolean =>
-    history.verdicts[scenario] === 'pass' &&
-    replaced.some((part) => part.id < id.charAt(0) && part.scenarios.includes(scenario));
-  const isKept = (scenario: string): boolean =>
-    stillPasses(scenario) || !replaced.some(({ scenarios }) => scenarios.includes(scenario));
-  return {
-    ...history,
-    steps: {
-      ...keepKeys(history.steps, isOfOtherPart),
-      ...Object.fromEntries(done.map((step) => [step, 'complete'] as const)),
-    },
-    verdicts: keepKeys(history.verdicts, isKept),
-    passes: keepKeys(history.passes, isKept),
-    stepStamps: keepKeys(history.stepStamps, isOfOtherPart),
-    failureStamps: keepKeys(history.failureStamps, isOfOtherPart),
-    failing: keepKeys(history.failing, isOfOtherPart),
-    starts: keepKeys(history.starts, isOfOtherPart),
-    claims: keepKeys(history.claims, isOfOtherPart),
-    rows: [],
-  };
+): Position {
+  const all = parts.flatMap((part) => part.steps.map((step) => step.id));
+  const isIndependent = parts.some((part) => part.id === id);
+  const done = isIndependent
+    ? all.filter((step) => step.startsWith(id) || step in current.steps)
+    : all.slice(0, all.indexOf(id) + 1);
+  const steps = Object.fromEntries(done.map((step) => [step, 'complete'] as const));
+  if (isIndependent) return { ...current, steps };
+  const next = all[done.length];
+  return { steps, starts: next ? { [next]: fingerprintCode(new Map(Object.entries(files))) } : {} };
 }

@@ -5,6 +5,9 @@
 import type { EditorLab, Files } from '../editor-data.ts';
 import type { SafeStorage } from '../../storage/safe-storage.ts';
 
+/** A lab's files before and after a replacement. */
+export type Replacement = { readonly lab: EditorLab; readonly was: Files; readonly is: Files };
+
 export type BackupReason = 'tab' | 'replaced' | 'deleted' | 'renamed' | 'given' | 'cut';
 
 /** A file backup. Only `cut` backups (made before a large deletion) expire automatically. */
@@ -42,7 +45,10 @@ export class Work {
   /** Called when a file is changed, added or removed. */
   onChange = (_path: string): void => {};
   onBackup = (_path: string, _reason: BackupReason): void => {};
+  /** Called once for each lab in which this tab has replaced or deleted files, not edited them. */
+  onReplace = (_replacement: Replacement): void => {};
   readonly #storage: SafeStorage;
+  readonly #labs: readonly EditorLab[];
   readonly #skeletons: Files;
   readonly #given: Files;
   /** This tab's cached copy of the stored files. */
@@ -52,6 +58,7 @@ export class Work {
 
   constructor(storage: SafeStorage, labs: readonly EditorLab[], harness: Files = {}) {
     this.#storage = storage;
+    this.#labs = labs;
     this.#skeletons = Object.assign({}, ...labs.map((lab) => lab.skeletons)) as Files;
     this.#given = Object.assign({}, harness, ...labs.map((lab) => lab.given)) as Files;
     for (const path of storage.list(FILE)) this.#texts.set(path, storage.get(FILE + path) ?? '');
@@ -120,26 +127,35 @@ export class Work {
     }
   }
 
-  /** Replaces a file's contents, backing up any edits first. */
-  replace(path: string, text: string): void {
-    if (text === this.read(path)) return;
+  /** Replaces files, and deletes those whose text is undefined. Edits are backed up first. */
+  replace(texts: Readonly<Record<string, string | undefined>>): void {
+    const before = this.#labs
+      .filter((lab) => Object.keys(texts).some((path) => path.startsWith(folderOf(lab))))
+      .map((lab) => ({ lab, was: this.readLab(lab) }));
+    for (const [path, text] of Object.entries(texts)) {
+      if (text === undefined) this.#remove(path, 'deleted');
+      else if (text !== this.read(path) && !this.isGiven(path)) this.#overwrite(path, text);
+    }
+    for (const { lab, was } of before) this.onReplace({ lab, was, is: this.readLab(lab) });
+  }
+
+  /** Replaces a lab's files. Any file that the student added is deleted unless it's in `files`. */
+  replaceLab(lab: EditorLab, files: Files): void {
+    const added = Object.keys(this.readLab(lab)).filter((path) => !(path in lab.skeletons));
+    this.replace({ ...Object.fromEntries(added.map((path) => [path, undefined])), ...files });
+  }
+
+  rename(from: string, to: string): void {
+    this.write(to, this.read(from) ?? '');
+    this.#remove(from, 'renamed');
+  }
+
+  #overwrite(path: string, text: string): void {
     if (this.isEdited(path)) this.#backUp(path, this.#texts.get(path), 'replaced');
     this.write(path, text);
   }
 
-  /**
-   * Replaces a lab's files with `files`. Any file that the student added is deleted unless it's in
-   * `files`. Edits are backed up first.
-   */
-  replaceLab(lab: EditorLab, files: Files): void {
-    for (const path of Object.keys(this.readLab(lab)))
-      if (!Object.hasOwn(files, path) && !Object.hasOwn(lab.skeletons, path)) this.remove(path);
-    for (const [path, text] of Object.entries(files))
-      if (!this.isGiven(path)) this.replace(path, text);
-  }
-
-  /** Backs up and removes a stored file. */
-  remove(path: string, reason: BackupReason = 'deleted'): void {
+  #remove(path: string, reason: BackupReason): void {
     this.#backUpOtherTabEdit(path);
     this.#backUp(path, this.#texts.get(path), reason);
     this.#store(path, undefined);
@@ -150,7 +166,7 @@ export class Work {
     const paths = [...this.#texts].flatMap(([path, text]) =>
       this.isGiven(path) && text !== this.#storage.get(SKELETON + path) ? [path] : [],
     );
-    for (const path of paths) this.remove(path, 'given');
+    for (const path of paths) this.#remove(path, 'given');
     return paths;
   }
 

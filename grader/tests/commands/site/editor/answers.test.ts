@@ -3,7 +3,7 @@ import { readAnswers } from '../../../../programs/answers/answers.ts';
 import { buildAnswerFiles } from '../../../../programs/answers/find-answer.ts';
 import { LABS } from '../../../../labs/index.ts';
 import { buildSite } from '../../../../site/build-site.ts';
-import { planAnswerCode, planAnswerHistory } from '../../../../site/editor/work/plan-answer.ts';
+import { planAnswerCode, planAnswerPosition } from '../../../../site/editor/work/plan-answer.ts';
 import { folderOf } from '../../../../site/editor/work/work.ts';
 import { DATA, LAB1 } from '../../../support/site/editor/editor-labs.ts';
 
@@ -39,28 +39,18 @@ describe('continuing from an answer', () => {
     expect(files[`${folderOf(lab)}consensus.ts`]).toContain("from './paxos-2.ts'");
   });
 
-  test('counts the earlier steps as done, and takes away the results of the replaced code', () => {
-    const [a = '', b = '', c = ''] = LAB1.parts.map(({ scenarios }) => scenarios[0]);
-    const failed = LAB1.parts[0]?.scenarios[1] ?? '';
-    const before = {
-      steps: { A1: 'complete', A2: 'broken', B2: 'complete', C1: 'complete' },
-      verdicts: { [a]: 'pass', [failed]: 'fail', [b]: 'pass', [c]: 'pass' },
-    } as const;
-    const { steps, verdicts } = planAnswerHistory(LAB1, before, 'B2');
-    expect(Object.keys(steps)).toEqual(['A1', 'A2', 'A3', 'A4', 'A5', 'B1']);
-    expect(new Set(Object.values(steps))).toEqual(new Set(['complete']));
-    expect(verdicts).toEqual({ [a]: 'pass' });
+  test('reaches its own step, and leaves the next one unstarted', () => {
+    const before = { steps: { A1: 'complete', C1: 'complete' }, failing: { C2: 'fail' } } as const;
+    const { steps, failing, starts } = planAnswerPosition(LAB1, before, LAB1.skeletons, 'B2');
+    expect(Object.keys(steps)).toEqual(['A1', 'A2', 'A3', 'A4', 'A5', 'B1', 'B2']);
+    expect([failing, Object.keys(starts)]).toEqual([undefined, ['B3']]);
   });
 
-  test('leaves the progress of other independent parts alone', () => {
+  test('keeps the steps of other independent parts', () => {
     const lab = findEditorLab('lab7');
-    const [a = '', b = '', c = ''] = lab.parts.map(({ scenarios }) => scenarios[0]);
-    const before = {
-      steps: { A1: 'broken', B1: 'complete', C1: 'complete' },
-      verdicts: { [a]: 'fail', [b]: 'pass', [c]: 'pass' },
-    } as const;
-    const { steps, verdicts } = planAnswerHistory(lab, before, 'B');
-    expect(steps).toEqual({ A1: 'broken', C1: 'complete' });
-    expect(verdicts).toEqual({ [a]: 'fail', [c]: 'pass' });
+    const before = { steps: { A1: 'broken', C1: 'complete' } } as const;
+    const { steps } = planAnswerPosition(lab, before, lab.skeletons, 'B');
+    const own = lab.parts[1].steps.map(({ id }) => id);
+    expect(Object.keys(steps)).toEqual(['A1', ...own, 'C1']);
   });
 });
