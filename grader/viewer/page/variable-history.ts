@@ -1,6 +1,7 @@
 /** Lists the changes of the variable that the reader follows, and steps through them. */
 import type { TimelineLabels } from '#harness';
 import { isDecrease } from '../../engine/parent/evidence/memory/describe-change.ts';
+import { DISK } from '../../engine/parent/evidence/memory/list-variables.ts';
 import { describeCoverage } from '../../engine/protocol/memory.ts';
 import { escapeControlChars } from '../../util/escape-control-chars.ts';
 import { describeMoment } from '../run/describe-row.ts';
@@ -22,7 +23,9 @@ function shortenPath(path: string, query: string): string {
   const owner = path.slice(0, path.lastIndexOf(name));
   // The key tells apart the fields of a map's values, such as each follower's matchIndex.
   const key = /(\.get\(|\[|\.\w+\d\.).*$/.exec(owner)?.[0] ?? '';
-  return (key + path.slice(owner.length)).replace(/^\./, '');
+  const shortened = (key + path.slice(owner.length)).replace(/^\./, '');
+  // A cell often has the same name as the variable that is saved in it.
+  return owner.startsWith(`${DISK}.`) ? `${shortened} on disk` : shortened;
 }
 
 export class VariableHistory {
@@ -45,8 +48,8 @@ export class VariableHistory {
       'div',
       { class: 'top' },
       this.#title,
-      createButton('◂', 'Previous change (N)', () => viewerState.moveToMatch(-1)),
-      createButton('▸', 'Next change (n)', () => viewerState.moveToMatch(1)),
+      createButton('◂', 'Previous change (N)', () => viewerState.moveToChange(-1)),
+      createButton('▸', 'Next change (n)', () => viewerState.moveToChange(1)),
       createButton('×', 'Stop following', () => viewerState.search('')),
     );
     this.element = html('div', { class: 'history' }, top, this.#list, this.#current);

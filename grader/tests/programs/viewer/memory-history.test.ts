@@ -168,6 +168,16 @@ test('a search for a name steps through its changes, in memory and on disk', asy
   expect(line.source).toContain('env.disk.save');
 });
 
+test('stepping through changes skips the rows that only mention the name', async () => {
+  const { viewerState } = await open('let transferLeadership = 0;', 'transferLeadership ||= 1;');
+  viewerState.search('transferLeadership');
+  goTo(viewerState, 10);
+  viewerState.moveToChange(1);
+  expect(viewerState.followedChanges.map(describeChange)).toEqual([
+    'createRaft.transferLeadership: 1 → 0 (decreased)',
+  ]);
+});
+
 test('a timer that only changes memory gets a row while its variable is followed', async () => {
   const { viewerState } = await open(COUNTERS, COUNT);
   const rowCount = viewerState.run.rows.length;
