@@ -23,6 +23,8 @@ function inspectDirectory(keys: KnownKeys, call: CallNode): Reading {
   const others = keys.peekAll(call).filter(({ key }) => configNumber(key) === undefined);
   const data = others.length > 0 ? [{ name: 'data', chips: others.map(({ chip }) => chip) }] : [];
   const newest = configs.length - 1;
+  // A play may install the shards itself, without publishing a configuration.
+  if (newest === 0) return { lines: data };
   return {
     badge: { text: `configuration ${newest}`, color: newest },
     lines: [{ name: 'owners', chips: owners }, ...data],

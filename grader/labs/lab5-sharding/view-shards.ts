@@ -51,7 +51,7 @@ export function describeSteps({ confirmed }: Shards, group: GroupId): CardLine[]
     const chips = steps
       .filter(([, step]) => step.method === method)
       .map(([shard, { num }]) => ({
-        text: shard,
+        text: `${shard} for ${num}`,
         color: num,
         title: `shard ${shard}, for configuration ${num}`,
       }));

@@ -90,6 +90,20 @@ describe('in the Lab 3 view', () => {
     expect(readFollowers()).toEqual([undefined, undefined]);
   });
 
+  test('a trimmed log is shown with its snapshot, or without one', async () => {
+    const view = await loadView('lab3-raft');
+    const run = new RecordedTrace().start('n1').save('n1', { log });
+    const readSnapshot = () => readCards(view, run)[0]['saved snapshot'];
+    expect(readSnapshot()).toBeUndefined();
+    run.save('n1', { log: { lastIncludedIndex: 2, lastIncludedTerm: 1, entries: [] } });
+    expect(readSnapshot()).toBe('');
+    run.save('n1', { snapshot: { lastIncludedIndex: 2, lastIncludedTerm: 1, data: null } });
+    expect(readSnapshot()).toBe('up to 2: kept');
+    const cells = { snapshot: { lastIncludedIndex: 4, lastIncludedTerm: 1, data: null } };
+    run.emit({ type: 'save', node: 'n1', life: 1, save: 9, cells, bytes: 0 });
+    expect(readSnapshot()).toBe('up to 4: begun');
+  });
+
   test("a PreVote's proposed term doesn't become the server's term", async () => {
     const run = new RecordedTrace().start('n1').save('n1', { currentTerm: 1, votedFor: null });
     const preVote = { ...call, method: 'PreVote' };
