@@ -39,6 +39,6 @@ export const describeCalls = (calls: Calls): CardLine => ({
   chips: calls.map(({ text, answer }): Chip => {
     if (answer === undefined) return { text, stage: 'begun', title: `${text}: no reply yet` };
     const title = `${text}: ${answer}`;
-    return { text: clipText(title, MAX_LENGTH, '…'), stage: 'done', title };
+    return { text: clipText(title, MAX_LENGTH, '…'), fullText: title, stage: 'done', title };
   }),
 });

@@ -16,6 +16,8 @@ export const FLIGHT_MS = 380;
 const MAX_MESHED = 5;
 /** The most messages drawn per link and direction. The rest appear only in the message list. */
 const MAX_STACKED = 3;
+/** From this width in pixels, a ring of many nodes has room for the messages on its links. */
+const SPACIOUS = 600;
 
 export const prefersReducedMotion = (): boolean =>
   matchMedia('(prefers-reduced-motion: reduce)').matches;
@@ -51,6 +53,10 @@ export class Ring {
   /** The messages currently on screen, by key. */
   #drawn = new Map<string, { letter: HTMLElement; flight: Flight }>();
 
+  get #isSpacious(): boolean {
+    return this.element.clientWidth >= SPACIOUS;
+  }
+
   showLinks({ nodes, cuts, flights }: Scene, offer: (a: NodeId, b: NodeId) => HTMLElement[]): void {
     const used = new Set([...cuts, ...flights.map(({ send }) => nameLink(send.node, send.to))]);
     const links = nodes
@@ -63,12 +69,13 @@ export class Ring {
       preserveAspectRatio: 'none',
       'aria-hidden': 'true',
     };
+    const offCenter = this.#isSpacious ? 0.58 : 0.68;
     const buttons = links.flatMap(({ a, b, name, from, to }) =>
       offer(a, b).map((one) => {
         one.className = cuts.has(name) ? 'scissors cut' : 'scissors';
         // A square's two diagonals cross in the middle, so their buttons go nearer to one end.
         const isDiagonal = nodes.length === 4 && nodes.indexOf(b) - nodes.indexOf(a) === 2;
-        return put(one, findBetween(from, to, isDiagonal ? 0.68 : 0.5));
+        return put(one, findBetween(from, to, isDiagonal ? offCenter : 0.5));
       }),
     );
     const cut = links.filter(({ name }) => cuts.has(name));
@@ -159,11 +166,12 @@ export class Ring {
     const [x, y] = findBetween(from, to, isPair ? 0.36 : 0.28);
     // Offsets are percentages of the label's size. Labels near the lower nodes get a smaller
     // sideways offset, because the state cards leave less room there.
-    const isLevel = Math.abs(dy) < 1;
-    const aside = isLevel ? 0 : Math.sign(x - 50) * (dy > 0 ? 52 : 12);
+    const isOnLink = nodes.length > 3 && this.#isSpacious;
+    const isLevel = !isOnLink && Math.abs(dy) < 1;
+    const aside = isOnLink || isLevel ? 0 : Math.sign(x - 50) * (dy > 0 ? 52 : 12);
     const below = isPair ? -Math.sign(dx) : Number(isLevel);
     const right = aside + place * (isPair ? Math.sign(dx) * 105 : 6);
-    const down = below * 85 - (isPair ? 0 : place * 60);
+    const down = below * 85 - (isPair ? 0 : place * (isOnLink ? 105 : 60));
     letter.style.translate = `${right - 50}% ${down - 50}%`;
     return put(letter, [x, y]);
   }
