@@ -43,6 +43,8 @@ export type GradeHistory = {
   readonly failureStamps?: Readonly<Record<string, string>>;
   /** For each failing step, its rule or verdict. Added in 2.0.0, like `time`. */
   readonly failing?: Readonly<Record<string, string>>;
+  /** The first error, if the last grade couldn't build the program. */
+  readonly buildError?: string;
   /** When the lab was last graded or reset, in milliseconds since 1970. */
   readonly time?: number;
 };
