@@ -22,6 +22,8 @@ export type EditorLab = Pick<Lab, 'id' | 'folder' | 'title' | 'parts'> & {
   readonly lower: readonly string[];
   /** Known bugs, which a hint lists if they cause a similar failure. Set only for the open lab. */
   readonly mistakes?: readonly KnownMistake[];
+  /** The heading of each `FILE#ANCHOR` that a report can link to. Set only for the open lab. */
+  readonly headings?: Readonly<Record<string, string>>;
 };
 
 export type EditorData = {

@@ -19,6 +19,7 @@ import { readSource, type SitePage } from '../../course.ts';
 import { findPlayUrls } from '../../play-urls.ts';
 import type { EditorData, EditorLab, Files } from '../editor-data.ts';
 import { isTestOrPlay, isSource } from '../work/file-names.ts';
+import { findCitedHeadings } from './cited-headings.ts';
 
 const normalize = (text: string): string => normalizeLineEnds(text).replace(/^\uFEFF/, '');
 
@@ -75,7 +76,11 @@ export async function readEditorData(
   const env = 'labs/harness/env.ts';
   return {
     labs: await Promise.all(
-      labs.map(async ([lab, shown]) => ({ ...shown, mistakes: await readKnownMistakes(lab) })),
+      labs.map(async ([lab, shown]) => ({
+        ...shown,
+        mistakes: await readKnownMistakes(lab),
+        headings: await findCitedHeadings(lab, pages),
+      })),
     ),
     harness: { [env]: normalize(readSource(env)) },
     pages: Object.fromEntries(named),
@@ -89,8 +94,8 @@ export async function readEditorData(
  * provided files only for that lab and its dependencies.
  */
 export function writeDataScript(data: EditorData, { id, lower }: EditorLab): string {
-  const labs = data.labs.map(({ mistakes, ...lab }) => {
-    if (lab.id === id) return { ...lab, mistakes };
+  const labs = data.labs.map(({ mistakes, headings, ...lab }) => {
+    if (lab.id === id) return { ...lab, mistakes, headings };
     if (lower.includes(lab.id)) return { ...lab, parts: [] };
     const given = Object.fromEntries(Object.keys(lab.given).map((file) => [file, '']));
     return { ...lab, parts: [], given, stableSkeletons: undefined };

@@ -24,7 +24,7 @@ function parsePath(text: string, place: ReportContext): Piece {
   if (page) {
     const lab = /^labs\/(lab\d)/.exec(path)?.[1];
     const name = lab ? `the ${nameLab(lab)} assignment` : page.title;
-    const where = anchor.slice(1).replaceAll('-', ' ');
+    const where = place.lab.headings?.[path + anchor];
     const action = { kind: 'link', href: page.file + anchor } as const;
     return { text: where ? `${name}, “${where}”` : name, action };
   }

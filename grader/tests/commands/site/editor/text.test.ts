@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest';
+import { readSuite } from '../../../../engine/parent/scenarios/suite.ts';
+import { findLab, loadKit } from '../../../../labs/run-scenario.ts';
+import { parsePage } from '../../../../publish/markdown.ts';
 import { buildSite } from '../../../../site/build-site.ts';
 import { readSource } from '../../../../site/course.ts';
 import { parseCommand } from '../../../../site/editor/text/commands.ts';
@@ -14,8 +17,8 @@ const place = {
 };
 
 /** Renders a report line, showing each button as `[label|action]`. */
-const show = (text: string): string =>
-  (splitReport([[{ text, looks: [] }]], place)[0] ?? [])
+const show = (text: string, lab = LAB1): string =>
+  (splitReport([[{ text, looks: [] }]], { ...place, lab })[0] ?? [])
     .map(({ text: words, action }) =>
       action ? `[${words}|${Object.values(action).map((one) => JSON.stringify(one))}]` : words,
     )
@@ -36,11 +39,29 @@ test.each([
     '  To see it: [the grading run for 1a-herd, using the reference for earlier labs|' +
       'grade,{scenario:1a-herd,isOnReference:true}]',
   ],
+  [
+    'labs/lab1-rpc/README.md#step-a2-deadline',
+    '[the Lab 1 assignment, “Step A2: deadline”|link,lab1.html#step-a2-deadline]',
+  ],
+  ['labs/lab1-rpc/README.md#constructor', '[the Lab 1 assignment|link,lab1.html#constructor]'],
   ['2 open tests fail: npm run open lab3b', '2 open tests fail'],
   ['  Replay:  npm run replay 1a-herd -- --seed 2', ''],
   ['<a href=x>notes/constructor.md</a>', '<a href=x>notes/constructor.md</a>'],
 ])('a report line becomes text and buttons: %s', (line, shown) => {
   expect(show(line)).toBe(shown);
+});
+
+test.each(DATA.labs)('a link to any note that $id cites shows a heading', async (lab) => {
+  const { rules } = (await loadKit(lab.id)).rules;
+  const scenarios = (await readSuite(findLab(lab.id))).map(({ scenario }) => scenario);
+  const notes = [...rules, ...scenarios].map(({ note }) => note);
+  const cited = [...new Set(notes)].filter((note) => note.includes('#'));
+  expect(cited.length).toBeGreaterThan(0);
+  for (const note of cited) {
+    const file = `notes/${note.replace('#', '.md#')}`;
+    const headings = [...parsePage(readSource(file.replace(/#.*/, ''))).headings.values()];
+    expect(headings.map(({ text }) => text)).toContain(/, “(.*)”\|/.exec(show(file, lab))?.[1]);
+  }
 });
 
 test.each(DATA.labs)(
