@@ -4,10 +4,23 @@ import { loadKit } from '../labs/run-scenario.ts';
 import { readLastReport, type GradeReport } from '../practice/saved/grade-reports.ts';
 import { html, type Html } from './html.ts';
 import type { LabProgress } from '../practice/read-progress.ts';
+import { BUILD_FAILED } from './page/step-styles.ts';
 import { findRuleUrl } from './rules-page.ts';
 
-/** Later failures often follow from the first ones. */
-const MAX_FOLDS = 3;
+export const isFailed = ({ state }: StepStatus): boolean =>
+  state === 'failing' || state === 'broken';
+
+/** Returns the ID of a failed step's report. A link to it makes the browser open its fold. */
+export const nameReport = (lab: string, step: string): string => `${lab}-${step}-report`;
+
+/** Renders the error that kept the last grade from running anything, if there was one. */
+export function renderBuildError({ lab, time }: LabProgress): Html | undefined {
+  // A static site's progress has no time, and must show nothing from `.grades/`.
+  if (!time) return undefined;
+  const [error] = readLastReport(lab)?.errors ?? [];
+  if (error === undefined) return undefined;
+  return html`<p class="build-error"><b>${BUILD_FAILED}</b> <code>${error}</code></p>`;
+}
 
 /** Renders what the last report says about a step's failure, if it ran the step. */
 function renderReport(step: string, report: GradeReport | undefined): Html | undefined {
@@ -31,7 +44,7 @@ function renderReport(step: string, report: GradeReport | undefined): Html | und
 }
 
 export async function renderFailureFolds({ lab, status, failing }: LabProgress): Promise<Html[]> {
-  const failed = status.steps.filter(({ state }) => state === 'failing' || state === 'broken');
+  const failed = status.steps.filter(isFailed);
   if (failed.length === 0) return [];
   const { rules } = (await loadKit(lab.id)).rules;
   const report = readLastReport(lab);
@@ -41,9 +54,11 @@ export async function renderFailureFolds({ lab, status, failing }: LabProgress):
     const link = rule && html`<a href="${findRuleUrl(rule, lab)}">${rule.id}</a>`;
     return html`<details class="failure">
       <summary>Step ${id} failed${rule && html`: <code>${rule.id}</code>`}</summary>
-      ${renderReport(id, report)} ${link && html`<p>Read the rule ${link}.</p>`}
-      <p>For the whole report: <code>npm run grade ${lab.id}${id.toLowerCase()}</code></p>
+      <div id="${nameReport(lab.id, id)}">
+        ${renderReport(id, report)} ${link && html`<p>Read the rule ${link}.</p>`}
+        <p>For the whole report: <code>npm run grade ${lab.id}${id.toLowerCase()}</code></p>
+      </div>
     </details>`;
   };
-  return failed.slice(0, MAX_FOLDS).map(renderFold);
+  return failed.map(renderFold);
 }

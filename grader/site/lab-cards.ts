@@ -6,15 +6,22 @@ import { html, type Html } from './html.ts';
 import { pointsOf, type LabProgress, type Progress } from '../practice/read-progress.ts';
 import { STEP_STYLES } from './page/step-styles.ts';
 import { findLabPage, findStepUrl } from './step-url.ts';
-import { renderFailureFolds } from './failure-folds.ts';
+import { isFailed, nameReport, renderBuildError, renderFailureFolds } from './failure-folds.ts';
 
-/** Renders a part's steps. Each step's status is conveyed by its border, color and text. */
+/**
+ * Renders a part's steps. Each step's status is conveyed by its border, color and text. The status
+ * is that of the code in `labs/`, so no step links to the editor, which has a different program.
+ */
 function renderPart(part: Part, { lab, status }: LabProgress, pages: readonly SitePage[]): Html {
+  const withoutEditors = pages.filter(({ kind }) => kind !== 'editor');
   const marks = status.steps
     .filter((step) => step.part === part)
-    .map(({ id, title, state }) => {
+    .map((step) => {
+      const { id, title, state } = step;
       const { look, words } = STEP_STYLES[state];
-      const href = findStepUrl(pages, lab.id, id);
+      const href = isFailed(step)
+        ? `#${nameReport(lab.id, id)}`
+        : findStepUrl(withoutEditors, lab.id, id);
       return html`<a class="${look}" href="${href}" title="${title}" data-step="${id}"
         >${id}<span class="unseen">${words}</span></a
       >`;
@@ -51,7 +58,9 @@ function findSummary(folder: string): string | undefined {
 
 async function renderCard(one: LabProgress, { pages }: Chapter): Promise<Html> {
   const { lab } = one;
-  const isStarted = one.points > 0 || one.status.startedParts.length > 0;
+  const buildError = renderBuildError(one);
+  const isStarted =
+    one.points > 0 || one.status.startedParts.length > 0 || buildError !== undefined;
   const plot = isStarted ? await readCostPlot(lab) : undefined;
   const note = findLabPage(pages, lab.id, 'note');
   const editor = findLabPage(pages, lab.id, 'editor');
@@ -71,7 +80,8 @@ async function renderCard(one: LabProgress, { pages }: Chapter): Promise<Html> {
     </ul>
     <div class="standing">
       ${renderPoints(one)} ${one.time ? html`<p><small>Your code in labs/</small></p>` : undefined}
-      ${await renderFailureFolds(one)} ${plot?.own.length ? renderCostPlot(plot) : undefined}
+      ${buildError} ${await renderFailureFolds(one)}
+      ${plot?.own.length ? renderCostPlot(plot) : undefined}
     </div>
     <p class="doors">
       ${editor && html`<a class="editor" href="${editor.file}">Open the editor</a>`}

@@ -8,7 +8,7 @@ import {
   type GradingHistory,
   type LabStatus,
 } from '../../engine/parent/score/lab-status.ts';
-import { EDITOR_STEP_STYLES } from './step-styles.ts';
+import { BUILD_FAILED, EDITOR_STEP_STYLES } from './step-styles.ts';
 import { describePoints, readHistory, toLabHistory } from '../storage/history.ts';
 import { KEY_PREFIX } from '../storage/safe-storage.ts';
 import { applyToCode } from '../../practice/progress/lab-history.ts';
@@ -18,6 +18,7 @@ type Card = {
   readonly card: HTMLElement;
   readonly status: LabStatus;
   readonly points: string;
+  readonly buildError: string | undefined;
   readonly isTaken: boolean;
   /** When the editor last graded the lab: 0 if it never did, and 1 if the time is unknown. */
   readonly time: number;
@@ -48,36 +49,48 @@ function readCard(card: HTMLElement): Card {
   const isStarted = status.startedParts.length > 0;
   const points = isStarted ? describePoints(lab, history) : '';
   const time = Number(history.time) || Number(isStarted);
-  return { card, status, points, isTaken: !lab.elective || isStarted, time };
+  const { buildError } = history;
+  return { card, status, points, buildError, isTaken: !lab.elective || isStarted, time };
 }
 
 /** When the code in `labs/` was last graded, or 0. */
 const readDiskTime = (card: HTMLElement): number => Number(card.dataset['time']);
 
-const findLink = (card: HTMLElement, step: string): HTMLAnchorElement | null =>
-  card.querySelector(`[data-step="${step}"]`);
+const findStepUrl = (card: HTMLElement, step: string): string =>
+  `${card.querySelector('a.editor')?.getAttribute('href')}#step-${step}`;
+
+function createBuildError(error: string): HTMLElement {
+  const notice = Object.assign(document.createElement('p'), { className: 'build-error' });
+  notice.append(
+    Object.assign(document.createElement('b'), { textContent: BUILD_FAILED }),
+    Object.assign(document.createElement('code'), { textContent: error }),
+  );
+  return notice;
+}
 
 /** Replaces the progress of the code in `labs/`, which is a different program. */
-function showInCard({ card, status, points }: Card): void {
-  card.classList.toggle('started', status.startedParts.length > 0);
+function showInCard({ card, status, points, buildError }: Card): void {
+  card.classList.toggle('started', status.startedParts.length > 0 || buildError !== undefined);
   for (const { id, state } of status.steps) {
-    const link = findLink(card, id);
+    const link = card.querySelector<HTMLAnchorElement>(`[data-step="${id}"]`);
     if (!link) continue;
     const { look, words } = EDITOR_STEP_STYLES[state];
     link.className = look;
+    link.href = findStepUrl(card, id);
     link.lastElementChild?.replaceChildren(words);
   }
   const summary = document.createElement('p');
   summary.className = 'points';
   summary.textContent = `Your code in the editor${points && `: ${points}`}`;
-  card.querySelector('.standing')?.replaceChildren(summary);
+  const failure = buildError === undefined ? [] : [createBuildError(buildError)];
+  card.querySelector('.standing')?.replaceChildren(summary, ...failure);
 }
 
 function invite({ card, status }: Card): void {
   const step = findStepToShow(status);
   const button = document.querySelector<HTMLAnchorElement>('.invitation a');
   if (!button) return;
-  button.href = findLink(card, step)?.href ?? button.href;
+  button.href = findStepUrl(card, step);
   button.textContent = `Continue with Lab ${card.dataset['lab']?.slice(3)}, step ${step}`;
   button.nextElementSibling?.replaceChildren('Your work is saved in this browser.');
 }

@@ -13,3 +13,6 @@ export const STEP_STYLES = {
 
 /** In the editor, a pass stays green after an edit, because the next pass has it rechecked. */
 export const EDITOR_STEP_STYLES = { ...STEP_STYLES, outdated: STEP_STYLES.complete } as const;
+
+/** Introduces the error on a lab's card if the last grade couldn't build the program. */
+export const BUILD_FAILED = 'The last grade failed: nothing could be run.';

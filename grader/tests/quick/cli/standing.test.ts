@@ -29,10 +29,12 @@ import { toFaultKey } from '../../../site/editor/grading/worker/counting-runner.
 import { createPageResult } from '../../../site/editor/grading/worker/page-result.ts';
 import { readHistory, toLabHistory } from '../../../site/storage/history.ts';
 import { renderFrontPage } from '../../../site/front-page.ts';
-import { readProgress } from '../../../practice/read-progress.ts';
+import { createEmptyProgress, readProgress } from '../../../practice/read-progress.ts';
 import { computeHistoryStatus } from '../../../practice/progress/lab-history.ts';
 import * as versions from '../../../cli/commands/grade/save-version.ts';
 import { listFailures } from '../../../engine/parent/explain/order-failures.ts';
+import { addEditor, readCourse } from '../../../site/course.ts';
+import { renderLabCards } from '../../../site/lab-cards.ts';
 import { renderFailureFolds } from '../../../site/failure-folds.ts';
 
 const style = createStyle({ env: {}, tty: false, columns: 100, platform: 'linux' });
@@ -324,4 +326,28 @@ test("the front page has a failing step's report, and its command", async () => 
   const [fold, ...others] = await renderFailureFolds(progress.labs[0]);
   expect(fold.text).toMatch(/Step A2 failed[^]*What happened\.[^]*npm run grade lab1a2/);
   expect(others).toEqual([]);
+});
+
+const renderCards = async (progress): Promise<string> =>
+  (await renderLabCards(progress, readCourse().map(addEditor)))[0].text;
+
+test('on the front page, a failed step links to its report, and none to the editor', async () => {
+  const failed = { A2: 'fail', A3: 'fail', A4: 'fail', A5: 'fail' } as const;
+  const card = await renderCards((await gradeInOrder([['lab1a', failed]])).progress);
+  const findHref = (step: string) =>
+    new RegExp(`href="([^"]*)"[^>]*data-step="${step}"`).exec(card)[1];
+  for (const step of Object.keys(failed))
+    expect(card).toMatch(
+      new RegExp(`Step ${step} failed</summary>\\s*<div id="${findHref(step).slice(1)}"`),
+    );
+  expect(findHref('A1')).toBe('lab1.html#step-a1-match');
+});
+
+test("the front page shows a grade that didn't build, unless it is for publishing", async () => {
+  const [{ lab }] = createEmptyProgress().labs;
+  keepInMemory();
+  reports.saveReport(reports.createErrorReport(lab, 100, 'client.ts:3: Unexpected "<"'), false);
+  vi.spyOn(reports, 'findActiveTime').mockReturnValue(1);
+  expect(await renderCards(readProgress())).toMatch(/lab started[^]*grade failed[^]*client\.ts:3/);
+  expect(await renderCards(createEmptyProgress())).not.toContain('client.ts:3');
 });
