@@ -58,7 +58,8 @@ async function findRuleSections(lab: Lab): Promise<Section[]> {
     const names = new Set(
       inherited.map((rule) => rule.id).filter((name) => name.endsWith(`/${id}`)),
     );
-    return { heading: id, anchor: id, terms: [...names].join(' '), text: sentence };
+    const terms = [...names].join(' ');
+    return { heading: id, anchor: id, terms, text: sentence, ruleIds: [id, ...names] };
   });
 }
 

@@ -49,16 +49,20 @@ function weighName({ heading, terms }: SearchSection, query: string): number {
   return join(terms).includes(typed) ? 2 : 1;
 }
 
-/** A reader who types a whole command wants its reference, however common its words are. */
-function findCommandHref(query: string): string | undefined {
-  const [, name] = /^\s*npm run ([\w-]+)/.exec(query) ?? [];
-  return name && `commands.html#${name}`;
+/** A reader who types a whole command or a rule's ID wants that, however common its words are. */
+function isNamedBy(query: string, { href, ruleIds }: SearchSection): boolean {
+  const typed = query.trim().toLowerCase();
+  const [, command] = /^npm run ([\w-]+)/.exec(typed) ?? [];
+  return command ? href === `commands.html#${command}` : (ruleIds?.includes(typed) ?? false);
 }
 
+/** The page handles keys after indexing this many sections, so that typing stays responsive. */
+const CHUNK_SIZE = 100;
+
 /** Indexes the sections, and returns a function that lists a query's results, best first. */
-export function createSearch(
+export async function createSearch(
   sections: readonly SearchSection[],
-): (query: string) => SearchResult[] {
+): Promise<(query: string) => SearchResult[]> {
   /** The stem of each word in the course. */
   const vocabulary = new Map<string, string>();
   const index = new MiniSearch<SearchSection>({
@@ -70,7 +74,7 @@ export function createSearch(
       return vocabulary.get(lower);
     },
   });
-  index.addAll(sections);
+  await index.addAllAsync(sections, { chunkSize: CHUNK_SIZE });
   const stems = new Set(vocabulary.values());
 
   /** A half-typed word can already be longer than its stem, as "linearizabi" is. */
@@ -105,8 +109,7 @@ export function createSearch(
         MISSING_WORD_WEIGHT ** missing.length;
       return { section, missing, weight, isMatch: (word: string) => terms.includes(stem(word)) };
     });
-    const command = findCommandHref(query);
-    const rank = ({ section }: SearchResult): number => Number(section.href === command);
+    const rank = ({ section }: SearchResult): number => Number(isNamedBy(query, section));
     return results.toSorted((a, b) => rank(b) - rank(a) || b.weight - a.weight);
   };
 }

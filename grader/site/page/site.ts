@@ -3,24 +3,7 @@ import { watchAnswerFolds } from './answer-folds.ts';
 import { createCopyButton } from './copy-button.ts';
 import { PlaceKeeper } from './place-keeper.ts';
 import { showEditorProgress } from './editor-progress.ts';
-
-/** Loads the search script on demand, because it contains the full text of the course. */
-function loadSearch(): void {
-  const script = document.createElement('script');
-  script.src = 'assets/search.js';
-  script.onerror = () => search?.addEventListener('click', loadSearch, { once: true });
-  document.head.append(script);
-}
-
-const isTyping = ({ target }: Event): boolean =>
-  target instanceof Element && target.matches('input, textarea, select, [contenteditable]');
-
-function onKey(event: KeyboardEvent): void {
-  const isMeant = event.key === 'k' && (event.metaKey || event.ctrlKey);
-  if (!isMeant || isTyping(event)) return;
-  event.preventDefault();
-  search?.click();
-}
+import { enableSearch } from './search-dialog.ts';
 
 /** Highlights the current section under "On this page" as the reader scrolls. */
 function highlightCurrentSection(list: Element): void {
@@ -52,11 +35,8 @@ if (isSecureContext)
     if (!command.textContent.trim().includes('\n')) addCopyButton(command);
 
 const search = document.querySelector<HTMLButtonElement>('#search');
-if (search) {
-  search.hidden = false;
-  search.addEventListener('click', loadSearch, { once: true });
-  addEventListener('keydown', onKey);
-}
+const finder = document.querySelector<HTMLDialogElement>('#finder');
+if (search && finder) enableSearch(search, finder);
 // On a phone, the menu covers the page. Close it when a link is clicked, since a link within the
 // current page would otherwise leave it open.
 const contents = document.querySelector<HTMLElement>('#contents');

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { readCourse } from '../../../site/course.ts';
 import { createSearch, splitWords } from '../../../site/page/search-index.ts';
+import { findRuleUrls } from '../../../site/rules-page.ts';
 import { collectSearchSections } from '../../../site/search-sections.ts';
 
 const sections = await collectSearchSections(readCourse().flatMap(({ pages }) => pages));
-const search = createSearch(sections);
+const search = await createSearch(sections);
 const listTopFive = (query: string): string[] =>
   search(query)
     .slice(0, 5)
@@ -61,7 +62,7 @@ test.each(['', '?!', 'zzyzx'])('"%s" finds nothing', (query) => {
 });
 
 test.each([
-  ['linearizable', /^(17|glossary)/],
+  ['linearizability', /^(17|glossary)/],
   ['commitIndex', /^(12|glossary)/],
   ['Figure 8', /^12#figure-8/],
   ['raft/one-vote', /^lab3#one-vote/],
@@ -73,3 +74,19 @@ test.each(['grade', 'replay', 'hint', 'notes', 'crash-test', 'linearizable', 'gr
   'the first result for "npm run %s" is that command',
   (name) => expect(listTopFive(`npm run ${name}`)[0]).toBe(`commands.html#${name}`),
 );
+
+test('the first result for the ID of any rule is a rule with that ID', async () => {
+  const rules = [...(await findRuleUrls())].map(([key, url]) => [key.split(' ')[1], url]);
+  const ids = [...new Set(rules.map(([id]) => id))];
+  const isFirst = (id: string): boolean => {
+    const href = search(` ${id.toUpperCase()}`)[0]?.section.href;
+    return rules.some(([name, url]) => name === id && url === href);
+  };
+  expect(ids.length).toBeGreaterThan(100);
+  expect(ids.filter((id) => !isFirst(id))).toEqual([]);
+});
+
+test("a word that is also a rule's ID is explained right after the rules", () => {
+  const others = listTopFive('linearizable').filter((href) => !/^lab\d#linearizable$/.test(href));
+  expect(others[0]).toMatch(/^(17|glossary)/);
+});
