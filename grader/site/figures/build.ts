@@ -18,7 +18,12 @@ import { declarePrograms, listCompletedSteps } from './programs.ts';
 import { findEngine, type FigurePlay } from './run/figure-engine.ts';
 import { recordingFile, writeRecording } from './run/recordings.ts';
 import { NO_CHANGES } from './run/run-changes.ts';
-import { evaluatePlays, useBrowserKit, type LoadedPlays } from './evaluate-plays.ts';
+import {
+  evaluatePlays,
+  replaceFaultyFiles,
+  useBrowserKit,
+  type LoadedPlays,
+} from './evaluate-plays.ts';
 
 export type Figures = {
   readonly js: string;
@@ -26,6 +31,9 @@ export type Figures = {
   /** Scripts that the loader (`js`) loads on demand from its own folder, keyed by file name. */
   readonly parts: Readonly<Record<string, string>>;
 };
+
+/** Takes the description of an error in a file that students edit. */
+type OnProblem = (problem: string) => void;
 
 const PAGE = 'grader/site/figures/page';
 
@@ -103,7 +111,7 @@ async function buildEngine(lab: Lab, file: LoadedPlays, own: boolean): Promise<s
   const source = own
     ? IMPORT_BUILT_INS + writeEngineScript(lab, file, listCompletedSteps(lab))
     : writeEngineScript(lab, file, []);
-  const script = await bundleScript(source, [useBrowserKit]);
+  const script = await bundleScript(source, [useBrowserKit, replaceFaultyFiles(file.faults)]);
   const programs = await declarePrograms(lab, file.plays, own);
   // Programs shadow globals using `with`, so they must stay outside the strict-mode bundle.
   return `(() => {\n${programs}\n(() => {${script}})();\n})();\n`;
@@ -114,19 +122,28 @@ async function recordPlays(
   lab: Lab,
   { plays }: PlayFile,
   engineScript: string,
+  onProblem: OnProblem,
 ): Promise<ReadonlyMap<string, string>> {
   vm.runInThisContext(engineScript);
   const recordings = new Map<string, string>();
   for (const { id } of plays) {
-    const run = await findEngine(lab.id)?.runPlay(id, NO_CHANGES);
+    const run = await findEngine(lab.id)
+      ?.runPlay(id, NO_CHANGES)
+      .catch((error: Error) => onProblem(`The play ${id} can't run. ${error.message}`));
     if (run) recordings.set(id, writeRecording(lab.id, id, run));
   }
   return recordings;
 }
 
-async function buildLabParts(lab: Lab, file: LoadedPlays, own: boolean): Promise<Figures['parts']> {
+async function buildLabParts(
+  lab: Lab,
+  file: LoadedPlays,
+  { own, onProblem }: Required<FigureOptions>,
+): Promise<Figures['parts']> {
   const engine = await buildEngine(lab, file, own);
-  const recordings = own ? new Map<string, string>() : await recordPlays(lab, file, engine);
+  const recordings = own
+    ? new Map<string, string>()
+    : await recordPlays(lab, file, engine, onProblem);
   const page = writePageScript(lab, file, [...recordings.keys()], own);
   return {
     [`engine-${lab.id}.js`]: engine,
@@ -143,8 +160,7 @@ export type FigureOptions = {
    * browser. Otherwise the default runs are recorded at build time.
    */
   readonly own?: boolean;
-  /** Takes the description of an error in a file that students edit. */
-  readonly onProblem?: (problem: string) => void;
+  readonly onProblem?: OnProblem;
 };
 
 export const refuse = (problem: string): never => {
@@ -164,7 +180,7 @@ export async function buildFigures({
     const file = await evaluatePlays(lab);
     if (file.problem !== undefined)
       onProblem(`Some of Lab ${lab.id.slice(3)}'s figures can't run. ${file.problem}`);
-    Object.assign(parts, await buildLabParts(lab, file, own));
+    Object.assign(parts, await buildLabParts(lab, file, { own, onProblem }));
   }
   return {
     js: await bundleScript(`import './${PAGE}/loader.ts';`),

@@ -1,6 +1,6 @@
 /**
- * Keeps the reader's place, open folds and predictions across Reload and Back. The browser restores
- * only a distance from the top, which is wrong once the figures and folds above have changed size.
+ * Keeps the reader's place and open folds across Reload and Back. The browser restores only a
+ * distance from the top, which is wrong once the figures and folds above have changed size.
  */
 
 /** A block of the page, and how far its top is below the top of the window. */
@@ -10,8 +10,6 @@ type Place = { readonly block: number; readonly top: number };
 type Visit = {
   readonly place: Place;
   readonly openFolds: readonly boolean[];
-  /** Each figure's `data-prediction`, which the figure itself reads and writes. */
-  readonly predictions: readonly (string | undefined)[];
 };
 
 /** Browsers limit how often a page may update its history. */
@@ -30,7 +28,6 @@ const measureTop = (block: HTMLElement): number =>
 
 export class PlaceKeeper {
   readonly #folds = findAll<HTMLDetailsElement>('details');
-  readonly #figures = findAll('figure');
   /** An interactive figure replaces its own contents, and the setup above it. */
   readonly #blocks = findAll('h1, h2, h3, h4, p, li, pre, tr, figure').filter(
     (block) => !block.matches('figure *, .setup, .setup *'),
@@ -42,10 +39,8 @@ export class PlaceKeeper {
 
   /** Call this before any figure becomes interactive. */
   start(): void {
-    const { openFolds = [], predictions = [] } = readVisit();
+    const { openFolds = [] } = readVisit();
     for (const [i, fold] of this.#folds.entries()) fold.open = openFolds[i] ?? fold.open;
-    for (const [i, { dataset }] of this.#figures.entries())
-      if (predictions[i] !== undefined) dataset['prediction'] = predictions[i];
 
     history.scrollRestoration = 'manual';
     this.#followHistory();
@@ -81,9 +76,9 @@ export class PlaceKeeper {
     const visit: Visit = {
       place: this.#held ?? this.#findPlace(),
       openFolds: this.#folds.map(({ open }) => open),
-      predictions: this.#figures.map(({ dataset }) => dataset['prediction']),
     };
-    history.replaceState(visit, '');
+    // The game keeps a field of its own in the state.
+    history.replaceState({ ...readVisit(), ...visit }, '');
   }
 
   #saveSoon(): void {

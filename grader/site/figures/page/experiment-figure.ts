@@ -3,6 +3,7 @@ import type { FigureExperiment } from '../run/figure-engine.ts';
 import { findCurves, type MeasuredRows } from '../run/run-experiment.ts';
 import type { DrawChart } from './chart.ts';
 import { loadPart } from './load-part.ts';
+import { createProblemNotice } from './problem-notice.ts';
 import { QuestionPanel, type AnswerMemory } from './question-panel.ts';
 import { loadEngine } from './run-figure.ts';
 
@@ -41,9 +42,11 @@ export class ExperimentFigure {
     this.#result.hidden = false;
     this.#result.replaceChildren(html('p', {}, 'Measuring…'));
     const value = this.#value;
-    const rows = await (await loadEngine(this.#lab)).measure(this.#experiment.id, value);
+    const rows = await loadEngine(this.#lab)
+      .then((engine) => engine.measure(this.#experiment.id, value))
+      .catch((error: Error) => this.#result.replaceChildren(createProblemNotice(error.message)));
     // Discard the result if the reader picked a different value while it was being measured.
-    if (value !== this.#value) return;
+    if (!rows || value !== this.#value) return;
     const chart = html('div', {
       class: 'chart',
       role: 'img',

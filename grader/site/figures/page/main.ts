@@ -6,6 +6,8 @@ import type { FigureExperiment, FigurePlay } from '../run/figure-engine.ts';
 import { ExperimentFigure } from './experiment-figure.ts';
 import { findFigures } from './find-figures.ts';
 import { PlayFigure, type ShownLab } from './play-figure.ts';
+import { createProblemNotice } from './problem-notice.ts';
+import { rememberAnswer } from './remember-answer.ts';
 
 /** The data needed to display a lab's figures, not including its simulation engine. */
 type PageLab = ShownLab & {
@@ -33,11 +35,11 @@ function replaceText(figure: HTMLElement, live: HTMLElement): void {
   figure.classList.add('live');
 }
 
-function showProblem(figure: HTMLElement, problem: string): void {
-  const notice = document.createElement('p');
-  notice.role = 'status';
-  notice.textContent = `This figure can't run. ${problem}`;
-  figure.prepend(notice);
+/** Says why a figure can't run, outside any fold that hides its text version. */
+function showProblem(figure: HTMLElement, problem: string): HTMLElement {
+  const notice = createProblemNotice(problem);
+  (figure.closest('details') ?? figure).before(notice);
+  return notice;
 }
 
 /** Makes a play's figure interactive, and has it follow the links to its run. */
@@ -46,17 +48,22 @@ async function openPlay(lab: ShownLab, play: FigurePlay, figure: HTMLElement): P
     const linked = parseLink(location.hash);
     return linked?.lab === lab.id && linked.story === play.id ? linked.changes : undefined;
   };
+  const memory = rememberAnswer(lab.id, play);
+  let notice: HTMLElement | undefined;
   const show = async (): Promise<void> => {
+    notice?.remove();
     const changes = findChanges();
-    const live = await PlayFigure.open(lab, play, changes ?? NO_CHANGES, figure.dataset);
-    // Keep the text version if there is no program to run.
+    const live = await PlayFigure.open(lab, play, changes ?? NO_CHANGES, memory).catch(
+      (error: Error) => void (notice = showProblem(figure, error.message)),
+    );
+    // Keep the text version if the play can't run, or has no program to run.
     if (!live) return;
     replaceText(figure, live.element);
     // After Reload or Back, `PlaceKeeper` has the reader's own place.
     const isRestored = document.documentElement.hasAttribute('data-restored');
     if (changes && !isRestored) figure.scrollIntoView();
   };
-  addEventListener('hashchange', () => findChanges() && void show().catch(reportError));
+  addEventListener('hashchange', () => findChanges() && void show());
   // A link to the current URL doesn't cause a `hashchange`.
   addEventListener('click', ({ target }) => {
     const link = target instanceof Element ? target.closest('a') : null;
@@ -76,11 +83,11 @@ export async function openFigures(lab: PageLab): Promise<void> {
     if (id !== lab.id) continue;
     const play = lab.plays.find(isWanted(story));
     const experiment = lab.experiments.find(isWanted(story));
-    // An error in one figure shouldn't stop the others from loading.
-    if (play) await openPlay(lab, play, element).catch(reportError);
-    else if (experiment)
-      replaceText(element, new ExperimentFigure(lab.id, experiment, element.dataset).element);
-    else if (lab.problem !== undefined) showProblem(element, lab.problem);
+    if (play) await openPlay(lab, play, element);
+    else if (experiment) {
+      const memory = rememberAnswer(lab.id, experiment);
+      replaceText(element, new ExperimentFigure(lab.id, experiment, memory).element);
+    } else if (lab.problem !== undefined) showProblem(element, lab.problem);
   }
   document.documentElement.dataset['figures'] = 'ready';
 }

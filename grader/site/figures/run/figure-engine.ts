@@ -19,7 +19,7 @@ export type FigureExperiment = Omit<Experiment, 'measure'> & PlayEdits;
 
 /** Simulates a lab's figures. Its script includes the harness and programs, so it's lazy-loaded. */
 export type FigureEngine = {
-  /** Resolves to undefined if no program is available for the play. */
+  /** Resolves to undefined if the play has no program. Rejects if an error in its code stops it. */
   runPlay(play: string, changes: RunChanges): Promise<FigureRun | undefined>;
   measure(experiment: string, dial?: number): Promise<MeasuredRows>;
 };

@@ -28,7 +28,7 @@ export type FigureLab = {
 
 export type FigureRun = {
   readonly events: readonly TraceEvent[];
-  readonly outcome: Pick<RunOutcome, 'digest' | 'violation'>;
+  readonly outcome: Pick<RunOutcome, 'digest' | 'violation' | 'error'>;
   /** The index of the first event that reveals the answer, or -1 if there is none. */
   readonly decisive: number;
   /** The indexes of background events, which are hidden by default. */

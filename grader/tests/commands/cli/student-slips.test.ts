@@ -63,20 +63,25 @@ test("a grade doesn't overwrite a reset that happened while it ran", async () =>
 test.each([
   ['let numbers = ;', 'Unexpected ";"'],
   ['misspelled();', 'ReferenceError'],
-])('`%s` in the worked example costs only the plays that import it', async (typo, message) => {
+])('`%s` in the worked example costs only the play that uses it', async (typo, message) => {
   const file = 'labs/lab1-rpc/worked-example.ts';
   const intact = course.read(file);
   course.write(file, `${typo}\n${intact}`);
   const script = `import { createFigureFiles } from './grader/site/figure-files.ts';
     const files = await createFigureFiles({ own: true, onProblem: console.log });
     console.log(...files.keys());
-    console.log(files.get('assets/figures-lab1.js').match(/id:"[a-z-]+"/g).join(' '));`;
+    (0, eval)(files.get('assets/engine-lab1.js'));
+    for (const id of ['hasty', 'first-deposit', 'two-generals']) {
+      const run = figureEngines.get('lab1').runPlay(id, { longer: 0, list: [] });
+      console.log(id + ':', await run.then(({ code }) => 'runs ' + code, String));
+    }`;
   course.write('figures.mjs', script);
   const { out } = await collectOutput(course.node(['--import', 'tsx', 'figures.mjs']));
   course.write(file, intact);
   expect(out).toContain(`Some of Lab 1's figures can't run. ${file}:1: ${message}`);
-  expect(out).toContain('id:"two-generals"');
-  expect(out).not.toContain('id:"hasty"');
+  expect(out).toMatch(new RegExp(`^hasty: Error: .*${file}:1: ${message}`, 'm'));
+  // The first of these is defined in the same file as `hasty`.
+  expect(out).toMatch(/^first-deposit: runs .*\ntwo-generals: runs /m);
   expect(out).toMatch(/engine-lab1\.js.*engine-lab3\.js.*break-it\.js/);
 });
 

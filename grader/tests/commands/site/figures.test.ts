@@ -8,6 +8,7 @@ import { loadPlayFile } from '../../../programs/plays.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import { LABS } from '../../../labs/index.ts';
+import { createEngine } from '../../../site/figures/run/create-engine.ts';
 import { parseRunName } from '../../../site/figures/run/recorded-run.ts';
 import {
   addChange,
@@ -37,8 +38,10 @@ const runs = fs
 
 test.each(runs)('the figure "$run" in $file has a valid question', async (one) => {
   const { lab, story } = parseRunName(one.run);
+  // After a typo in any of a lab's plays, the site can't tell which one comes first.
+  expect(story).toBeDefined();
   const { plays, experiments = [] } = await loadPlayFile(findLab(lab));
-  const shown = [...plays, ...experiments].find(({ id }) => story === undefined || id === story);
+  const shown = [...plays, ...experiments].find(({ id }) => id === story);
   expect(shown).toBeDefined();
   const { question, choices, correct } = shown ?? { question: '', choices: [], correct: '' };
   expect(question).toMatch(/\?/);
@@ -171,6 +174,15 @@ describe("a student's program", async () => {
     const result = await runWith(unwritten, play.scenario.steps);
     expect(result).toMatchObject({ code: 'reference code', outcome: { verdict: 'pass' } });
   });
+});
+
+test("an error in a play's script stops its figure", async () => {
+  const lab = await loadFigureLab(findLab('lab1'));
+  const [play] = lab.plays;
+  const scenario = { ...play.scenario, run: (story) => story.depsoit('c1') };
+  const engine = createEngine({ ...lab, plays: [{ ...play, scenario }] });
+  for (const changes of [NO_CHANGES, { ...NO_CHANGES, seed: 'other' }])
+    await expect(engine.runPlay(play.id, changes)).rejects.toThrow('depsoit is not a function');
 });
 
 test('a figure hides irrelevant events, but keeps both ends of each arrow', async () => {

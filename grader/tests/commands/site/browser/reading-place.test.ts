@@ -49,6 +49,25 @@ test('Reload and Back keep the place, the predictions and the open folds', async
   expect(tab.errors).toEqual([]);
 });
 
+test('a prediction is kept when the reader returns by a link, in any tab', async () => {
+  const profile = await openProfile(browser, { reducedMotion: 'reduce' });
+  const note = path.join(folder, '05-exactly-once.html');
+  const tab = await profile.openTab(note);
+  await showFirstFigure(tab);
+  await tab.waitForSelector('[data-figures=ready]');
+  await tab.locator('figure.live .choices button').nth(1).click();
+  await tab.click('a[rel=next]');
+  await tab.click('a[rel=prev]');
+  await tab.waitForURL(/05-exactly-once/);
+  for (const one of [tab, await profile.openTab(note)]) {
+    await showFirstFigure(one);
+    await one.waitForSelector('[data-figures=ready]');
+    const choice = one.locator('figure.live .choices button').nth(1);
+    expect(await choice.getAttribute('aria-pressed')).toBe('true');
+    expect(await one.locator('.choices [aria-pressed=true]').count()).toBe(1);
+  }
+});
+
 test('a link to a run on the same page goes there, and Back returns', async () => {
   const profile = await openProfile(browser, { reducedMotion: 'reduce' });
   const tab = await profile.openTab(path.join(folder, '19-sharding.html'));
