@@ -25,6 +25,7 @@ export const renderGame = ({ title, mistake, goal, steps }: Level): Html =>
       <p class="hint" aria-live="polite"></p>
       <p class="legend"></p>
       <p class="to-lab"></p>
+      <p class="share"></p>
     </div>
   </section>`;
 

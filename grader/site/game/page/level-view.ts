@@ -18,7 +18,14 @@ import { narrate } from '../run/narrate.ts';
 import { formatKey, Offers, type MoveOffer } from '../run/offers.ts';
 import { findOpponent, type Programs } from '../run/opponents.ts';
 import { playGame, type Position } from '../run/play-game.ts';
-import { celebrate, createHint, createLabLink, createOutcome, createSteps } from './outcome.ts';
+import {
+  celebrate,
+  createCopyButton,
+  createHint,
+  createLabLink,
+  createOutcome,
+  createSteps,
+} from './outcome.ts';
 
 export type LevelContext = {
   readonly levels: readonly Level[];
@@ -69,12 +76,15 @@ export class LevelView {
     return this.#element.querySelector(`.${name}`) ?? html('div');
   }
 
-  /** @param replay if set, replays `game` from the start. A replayed win isn't recorded */
-  open(level: Level, game: Game, replay?: 'playing' | 'paused', isCorrect = false): void {
+  /**
+   * @param replay `playing` replays `game` from the start, and `shared` opens its last position. In
+   * either case, a win isn't recorded until the player takes over
+   */
+  open(level: Level, game: Game, replay?: 'playing' | 'shared', isCorrect = false): void {
     if (level !== this.#level) this.#isHintRequested = false;
     [this.#level, this.#isCorrect] = [level, isCorrect];
     this.#replayed = replay && game;
-    this.#isPaused = replay === 'paused';
+    this.#isPaused = replay === 'shared';
     const number = this.#context.levels.indexOf(level) + 1;
     const mistake = isCorrect ? 'This is the correct program, with the same moves.' : level.mistake;
     const goal = isCorrect ? 'See why the attack no longer works.' : level.goal;
@@ -91,7 +101,7 @@ export class LevelView {
     this.#element.classList.toggle('correct', isCorrect || level.solution === undefined);
     // Scroll back to the introduction. On a phone, the buttons that open a level are far below it.
     if (this.#element.dataset['now']) this.#find('brief').scrollIntoView({ block: 'nearest' });
-    void this.#show(replay ? NEW_GAME : game, false);
+    void this.#show(replay === 'playing' ? NEW_GAME : game, false);
   }
 
   /** The replay's next state, if there is one. */
@@ -130,6 +140,10 @@ export class LevelView {
     const hadFocus = this.#element.contains(document.activeElement);
     this.#next.disabled = !this.#ahead && !offers.canAdvance;
     this.#back.disabled = this.#again.disabled = game.now === 0;
+    const share = createCopyButton(this.#context.createLink(level, game));
+    // A link always opens the program that has the bug.
+    share.disabled = game.now === 0 || this.#isCorrect;
+    this.#find('share').replaceChildren(share);
     this.#picture.show(position, this.#offer(game, offers), isMoving, opponent.lab.stages);
     if (isMoving && move?.do === 'timeout') this.#picture.fireTimer(move.node);
     this.#story.textContent = narrate(game, position);
@@ -185,7 +199,19 @@ export class LevelView {
       const offer = solution === undefined ? [] : [button('Watch a winning game', watch)];
       coach.replaceChildren(html('span', {}, advice.text), ...offer);
     } else if (isPlaying) coach.replaceChildren(button('Stuck? Get a hint', nudge));
-    else coach.replaceChildren(this.#ahead ? this.#describeReplay() : '');
+    else if (this.#ahead) coach.replaceChildren(this.#describeReplay());
+    else coach.replaceChildren(...this.#offerReplay(position));
+  }
+
+  /** At the last position of someone else's game, offers to show how it got there. */
+  #offerReplay({ harm }: Position): HTMLElement[] {
+    const game = this.#replayed;
+    if (!game || this.#isCorrect) return [];
+    const text = harm
+      ? 'This is how the game ended.'
+      : 'This game is unfinished. Make any move to take over.';
+    const replay = button('Replay from the start', () => this.open(this.#level, game, 'playing'));
+    return [html('span', {}, text), replay];
   }
 
   #describeReplay(): string {

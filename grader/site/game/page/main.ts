@@ -39,7 +39,7 @@ export function openGame(release: string, ids: readonly string[], programs: Prog
       markLevels(level);
     },
     onChange(level, game) {
-      if (isWhole) history.replaceState('own game', '', createLink(level, game));
+      if (isWhole) history.replaceState({ isOwnGame: true }, '', createLink(level, game));
     },
   });
   if (!isWhole) return view.open(first, NEW_GAME);
@@ -61,9 +61,10 @@ export function openGame(release: string, ids: readonly string[], programs: Prog
     notice.hidden = text === undefined;
     notice.replaceChildren(text ?? '', ' ', dismiss);
     markLevels(level);
-    // Resume the player's own game after a reload, but open a shared game as a paused replay.
-    const isShared = history.state === null && link.game.now > 0;
-    view.open(level, link.game, isShared ? 'paused' : undefined);
+    // Resume the player's own game after a reload, but don't credit them with a shared one.
+    const { isOwnGame = false } = (history.state ?? {}) as { isOwnGame?: boolean };
+    const isShared = !isOwnGame && link.game.now > 0;
+    view.open(level, link.game, isShared ? 'shared' : undefined);
   }
   // Ignore the "Skip to content" link, which also changes the fragment.
   addEventListener('hashchange', () => location.hash !== '#text' && openLink());

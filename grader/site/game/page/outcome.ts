@@ -48,7 +48,7 @@ export type Ending = {
   retry(): void;
 };
 
-function createCopyButton(link: string): HTMLElement {
+export function createCopyButton(link: string): HTMLButtonElement {
   const copy = button('Copy link', async () => {
     try {
       await navigator.clipboard.writeText(link);

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { deferred } from '#harness';
 import { listDiffBlocks } from '../../../../programs/answers/answer-page.ts';
 import { buildProgramAfter, readAnswers } from '../../../../programs/answers/answers.ts';
 import { findLab } from '../../../../labs/run-scenario.ts';
@@ -74,6 +75,19 @@ test('search works with the keyboard alone, without a server', async () => {
   const href = await page.getAttribute('#finder li a:focus', 'href');
   await page.keyboard.press('Enter');
   await page.waitForURL(`**/${href}`);
+});
+
+test('keys that are pressed before the search index has loaded all count', async () => {
+  const page = await openFile('index.html');
+  const { promise: isTyped, resolve } = deferred<void>();
+  await page.route('**/search.js', (route) => isTyped.then(() => route.continue()));
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('one-vote');
+  await page.keyboard.press('Enter');
+  expect(await page.inputValue('#finder input')).toBe('one-vote');
+  expect(await page.textContent('#finder .found')).toBe('Loading…');
+  resolve();
+  await page.waitForURL('**/lab3-rules.html#one-vote');
 });
 
 test('search labels the results that lack a word of the query', async () => {
@@ -159,8 +173,9 @@ test('a level can be won by keyboard, and its link replays unless it is damaged'
   await page.waitForSelector('.notice:has-text("This link is damaged")');
   await read(`location.hash = '${link.replace(/v=[^&]+/, 'v=0.9.0')}'`);
   await page.waitForSelector('.notice:has-text("version 0.9.0")');
-  await page.waitForSelector('.coach:has-text("Press Next to step through it")');
-  await page.click('.next');
+  await page.waitForSelector('.outcome:has-text("Broken!")');
+  await page.click('button:text-is("Replay from the start")');
+  await page.waitForSelector('.coach:has-text("This is a replay")');
   await page.waitForSelector('.ring path.cut', { state: 'attached' });
 });
 
@@ -173,6 +188,34 @@ async function openElection(viewport: { width: number; height: number }): Promis
   await page.waitForSelector('[data-now="1001"]');
   return page;
 }
+
+test("an unfinished game can be shared, and opens at the sender's position", async () => {
+  const page = await openElection({ width: 1280, height: 720 });
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.click('.share button');
+  await page.waitForSelector('button:text-is("Copied")');
+  const { hash: fragment } = new URL(await page.evaluate<string>('navigator.clipboard.readText()'));
+  const options = { ready: '[data-now="1001"]', fragment, ...QUICKLY };
+  const other = await openPage(browser, path.join(folder, 'break-it.html'), options);
+  expect(await other.innerText('.stage')).toBe(await page.innerText('.stage'));
+  // A click makes the page save its place, which must not turn the game into the reader's own.
+  await other.click('h1');
+  await other.reload();
+  await other.click('button:text-is("Replay from the start")');
+  await other.waitForSelector('.coach:has-text("This is a replay")');
+  await other.waitForSelector('[data-now="1001"] .coach:has-text("unfinished")');
+  await other.click('.next');
+  await other.waitForSelector('[data-now="2001"] .coach:has-text("Get a hint")');
+  await other.click('h1');
+  await other.reload();
+  await other.waitForSelector('[data-now="2001"] .coach:has-text("Get a hint")');
+});
+
+test.each(readRecordedGames())("an earlier release's link opens at its win", async ({ links }) => {
+  const options = { ready: '.outcome:has-text("Broken!")', fragment: links[0], ...QUICKLY };
+  const page = await openPage(browser, path.join(folder, 'break-it.html'), options);
+  expect(await page.locator('.levels .won').count()).toBe(0);
+});
 
 test('a level fits a phone, and tells a screen reader its state but not its solution', async () => {
   const page = await openElection({ width: 390, height: 664 });
