@@ -51,8 +51,7 @@ export class ReplacedProgress {
     this.remember(lab, was, history);
     this.#storage.set(`replaced:${lab.id}`, String(Math.random()));
     // An empty history would make this the lab that the front page continues with.
-    if (steps.length + Object.keys({ ...history.steps, ...history.verdicts }).length === 0)
-      return [];
+    if (steps.length === 0 && this.#storage.get(`history:${lab.id}`) === undefined) return [];
 
     const { costs = {}, points } = history;
     writeHistory(this.#storage, lab, {
