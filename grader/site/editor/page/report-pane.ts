@@ -63,7 +63,8 @@ export class ReportPane {
   /** Says that `name` passes, and that the earlier steps still do. */
   showRecheckPassed(name: string, steps: readonly string[]): void {
     const verb = steps.length > 1 ? 'do' : 'does';
-    showHeadline('good', `${name} passes, and so ${verb} ${steps.join(', ')}.`);
+    const others = steps.length > 0 ? `, and so ${verb} ${steps.join(', ')}` : '';
+    showHeadline('good', `${name} passes${others}.`);
   }
 
   /** Says that `name` passes, but that some of the earlier `steps` have failed their recheck. */
