@@ -134,6 +134,7 @@ test("an answer's code has no points and no finished part until it is graded", a
   await run('grade lab1a');
   expect(await run('progress')).toMatch(/ 25\/100 .* A ✓/);
   await run('reset lab1 --yes');
+  course.write(CLIENT, `${answerClient}// Mine.\n`);
 });
 
 test('an independent part runs without the other parts, and leaves them alone', async () => {
