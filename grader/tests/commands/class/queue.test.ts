@@ -13,6 +13,7 @@ import * as wire from '../../../class/queue/wire.ts';
 import { ROOT } from '../../../course/paths.ts';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
+import { until } from '../../support/until.ts';
 import { makeClass, unchanged } from './make-class.ts';
 import { QUEUE_TEST_COURSE } from './queue-worker.ts';
 import type { PrivateDatabase } from '../../../class/queue/start-postgres.ts';
@@ -23,7 +24,6 @@ import { writeTestSuite } from '../../support/write-test-suite.ts';
 import { bundleWorker } from './bundle-worker.ts';
 import { DATABASES } from './databases.ts';
 import { runCommand } from '../../../cli/main.ts';
-import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 import { sumPoints } from '../../support/sum-points.ts';
 
 const POINTS = await sumPoints('lab1', '1a-first-call');
@@ -169,9 +169,9 @@ describe.for(DATABASES)('on $name', (one) => {
     const said: string[] = [];
     const count = (text: string): number => said.filter((line) => line.includes(text)).length;
     const ends = runTasks([createTask(504)], { maxSilenceMs: 1, say: (line) => said.push(line) });
-    await vi.waitUntil(() => count('1 job, of which workers have taken none') > 1, TEST_TIMEOUT);
+    await until(() => count('1 job, of which workers have taken none') > 1);
     const perform = async (): Promise<JobResult> => {
-      await vi.waitUntil(() => count('workers have taken 1.') > 1, TEST_TIMEOUT);
+      await until(() => count('workers have taken 1.') > 1);
       return SEVEN;
     };
     const worker = openWorker(database.url, QUEUE_TEST_COURSE, perform);
@@ -189,7 +189,7 @@ describe.for(DATABASES)('on $name', (one) => {
     }));
     let polls = 0;
     const ends = runTasks(tasks, { maxSilenceMs: 0, say: () => polls++ });
-    await vi.waitUntil(() => polls > 2, TEST_TIMEOUT);
+    await until(() => polls > 2);
     const { queue, drop } = openQueue(database.url, QUEUE_TEST_COURSE);
     const states = await Promise.all(tasks.map(({ key }) => queue.getJobState(key))).finally(drop);
     expect(states.map((state) => state !== 'unknown')).toEqual(
@@ -198,7 +198,7 @@ describe.for(DATABASES)('on $name', (one) => {
     let started = 0;
     const perform = async (): Promise<JobResult> => {
       started++;
-      await vi.waitUntil(() => started >= 120, TEST_TIMEOUT);
+      await until(() => started >= 120);
       return SEVEN;
     };
     const worker = openWorker(database.url, QUEUE_TEST_COURSE, perform, { concurrency: 120 });
@@ -220,7 +220,7 @@ describe.for(DATABASES)('on $name', (one) => {
     const perform = async (): Promise<JobResult> => {
       if (isFirst) {
         isFirst = false;
-        await vi.waitUntil(() => rejections >= 3, TEST_TIMEOUT);
+        await until(() => rejections >= 3);
       } else if (rejections++ < 3) throw new wire.SignatureError('wrong secret');
       return SEVEN;
     };

@@ -6,14 +6,14 @@ import readline from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { runInThisContext } from 'node:vm';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { assertPortFree, DEBUG_PORT } from '../../../cli/terminal/inspector.ts';
 import { ROOT } from '../../../course/paths.ts';
 import { linkPackages } from '../../support/link-packages.ts';
+import { until } from '../../support/until.ts';
 import { Folder } from './update/folders.ts';
 import { copyCourse, type } from './update/real-course.ts';
 import { readSampleFile } from '../../support/sample-program.ts';
-import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 
 const course = new Folder(ROOT);
 // The space and the accent are deliberate: source maps have to escape them.
@@ -67,7 +67,9 @@ async function debug(folder: Folder, start: string, entry: Entry): Promise<Set<s
     .createInterface(child.stderr)
     .on('line', (line) => line.match(/(?<=listening on )ws:\S+/)?.forEach(attach));
   if (!program) {
-    const listed = await vi.waitFor(() => fetch(`http://${address}:${port}/json`), TEST_TIMEOUT);
+    const listed = await until(() =>
+      fetch(`http://${address}:${port}/json`).catch(() => undefined),
+    );
     const [target] = (await listed.json()) as [{ webSocketDebuggerUrl: string }];
     attach(target.webSocketDebuggerUrl);
   }

@@ -1,40 +1,26 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { findLab } from '../../../labs/run-scenario.ts';
 import { writeStandaloneSuite } from '../../../suites/write-suite.ts';
 import { collectOutput, Course } from '../../support/cli/bad-input/course.ts';
+import { until } from '../../support/until.ts';
 
 const CLIENT = 'labs/lab1-rpc/client.ts';
 
 const course = new Course().shorten().skipTypeCheck();
 
-/** Resolves with the output as soon as it contains `words`. */
-function waitFor({ stdout }: ChildProcess, words: string): Promise<string> {
-  return new Promise((resolve) => {
-    let out = '';
-    const read = (data: Buffer): void => {
-      out += data.toString();
-      if (!out.includes(words)) return;
-      stdout?.off('data', read);
-      resolve(out);
-    };
-    stdout?.on('data', read);
-  });
+/** Resolves with the output from now on, as soon as it contains `words`. */
+function readUntil({ stdout }: ChildProcess, words: string): Promise<string> {
+  let out = '';
+  stdout?.on('data', (data: Buffer) => (out += data.toString()));
+  return until(() => out.includes(words) && out);
 }
 
 /** Resolves when the process group is empty. Killed processes take a moment to exit. */
 async function waitForEnd(group: number): Promise<void> {
-  try {
-    // Signal 0 only checks that the group exists.
-    for (;;) {
-      process.kill(-group, 0);
-      await setTimeout(50);
-    }
-  } catch (error) {
-    expect(error).toMatchObject({ code: 'ESRCH' });
-  }
+  // Signal 0 only checks that the group exists.
+  await expect(until(() => !process.kill(-group, 0))).rejects.toMatchObject({ code: 'ESRCH' });
 }
 
 // Windows has no process groups.
@@ -45,23 +31,23 @@ test.skipIf(isWindows)(
   async () => {
     const watching = course.start(['grade', '1a-first-call', '--watch']);
     const group = watching.pid ?? 0;
-    await waitFor(watching, 'RPC: 3/3');
+    await readUntil(watching, 'RPC: 3/3');
     const good = course.read(CLIENT);
 
-    const unreadable = waitFor(watching, "Can't load your code yet");
+    const unreadable = readUntil(watching, "Can't load your code yet");
     course.write(CLIENT, `${good}\nconst half = (`);
     expect(await unreadable).not.toContain('RPC:');
 
-    const fixed = waitFor(watching, 'RPC: 3/3');
+    const fixed = readUntil(watching, 'RPC: 3/3');
     course.write(CLIENT, good);
     await fixed;
 
-    const again = waitFor(watching, 'RPC: 3/3');
+    const again = readUntil(watching, 'RPC: 3/3');
     watching.stdin?.write('r');
     await again;
 
     // Keyboard shortcuts are disabled while a journal entry is being typed.
-    const written = waitFor(watching, 'Saved to labs/journal.md.');
+    const written = readUntil(watching, 'Saved to labs/journal.md.');
     watching.stdin?.write('wquite forgot\u001B[D a copp\by\n');
     await written;
     expect(course.read('labs/journal.md')).toMatch(/^[\d-]+: quite forgot a copy$/m);
@@ -78,14 +64,14 @@ test('when the watched step passes, an earlier one is checked again', async () =
   const first = course.start(['grade', 'lab1a3', '--jobs', '1']);
   first.stdout?.resume();
   await once(first, 'close');
-  const readProgress = (): Promise<string> => waitFor(course.start(['progress']), 'Estimated');
+  const readProgress = (): Promise<string> => readUntil(course.start(['progress']), 'Estimated');
   expect(await readProgress()).not.toContain('since your last edit');
   course.change(CLIENT, 'return { ...args };', 'return args;');
   expect(await readProgress()).toContain('Not graded since your last edit: part A.');
 
   const watching = course.start(['grade', 'lab1b1', '--watch', '--jobs', '1']);
-  const out = await waitFor(watching, 'but an earlier step fails.');
-  const fixed = waitFor(watching, 'checked again, and passed.');
+  const out = await readUntil(watching, 'but an earlier step fails.');
+  const fixed = readUntil(watching, 'checked again, and passed.');
   course.write(CLIENT, good);
   await fixed;
   watching.stdin?.write('q');
@@ -98,7 +84,7 @@ test("after a part's last step, the recheck ends the part", async () => {
   await course.run(['grade', 'lab1c1+lab1c2', '--jobs', '1']);
   course.change(CLIENT, /$/, '// An edit for the last step.\n');
   const watching = course.start(['grade', 'lab1c3', '--watch', '--jobs', '1']);
-  const out = await waitFor(watching, 'Next: step');
+  const out = await readUntil(watching, 'Next: step');
   watching.stdin?.write('q');
   await once(watching, 'close');
   expect(out).toMatch(
@@ -110,7 +96,7 @@ test("watch mode runs a suite's scenarios without revealing hidden ones", async 
   writeStandaloneSuite(findLab('lab1'), course.path('suite'));
   course.change('suite/lab.ts', /shows: '\w+'/, "shows: 'nothing'");
   const watching = course.start(['grade', 'lab1', '--suites', 'suite', '--watch']);
-  const out = await waitFor(watching, 'RPC: ');
+  const out = await readUntil(watching, 'RPC: ');
   watching.stdin?.write('q');
   await once(watching, 'close');
   expect(out).toContain('1 scenario is hidden but still scored.');

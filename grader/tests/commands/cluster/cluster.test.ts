@@ -12,7 +12,8 @@ import { Session } from '../../../cluster/session.ts';
 import { TraceLimit } from '../../../cluster/trace-limit.ts';
 import { ROOT } from '../../../course/paths.ts';
 import { findLab, loadKit } from '../../../labs/run-scenario.ts';
-import { startTestCluster, until } from './start-cluster.ts';
+import { until } from '../../support/until.ts';
+import { startTestCluster } from './start-cluster.ts';
 
 const SERVERS: readonly NodeId[] = ['n1', 'n2', 'n3'];
 const roles = new Map(SERVERS.map((node) => [node, { servers: SERVERS }]));

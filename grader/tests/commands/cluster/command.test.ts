@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { clusterTable } from '../../../cli/commands/cluster/cluster-table.ts';
-import { until } from './start-cluster.ts';
+import { until } from '../../support/until.ts';
 import { startCommand } from './start-command.ts';
 
 /** Identifies a process by its PID and start time, since PIDs can be reused. */

@@ -2,7 +2,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { beforeEach, expect, test } from 'vitest';
-import { until } from './start-cluster.ts';
+import { until } from '../../support/until.ts';
 import { connect, findLeader, findPort, listStoreFlags, startCommand } from './start-command.ts';
 import { reportMissingTool } from '../../support/missing-tool.ts';
 

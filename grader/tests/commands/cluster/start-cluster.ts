@@ -1,7 +1,6 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import type { NodeId } from '#harness';
 import { Cluster, type ClusterOptions } from '../../../cluster/cluster.ts';
@@ -43,16 +42,4 @@ export async function startTestCluster(
     fs.rmSync(folder, { recursive: true });
   });
   return { cluster, program, ends };
-}
-
-/**
- * Polls until `find` returns something other than undefined or false. It has no timeout of its own,
- * because a busy machine could exceed one.
- */
-export async function until<T>(find: () => T | undefined | Promise<T | undefined>): Promise<T> {
-  for (;;) {
-    const found = await find();
-    if (found !== undefined && found !== false) return found;
-    await sleep(20);
-  }
 }

@@ -5,7 +5,7 @@ import { Redis } from 'ioredis';
 import { onTestFailed, onTestFinished } from 'vitest';
 import { findFreeAddresses } from '../../../cluster/free-ports.ts';
 import { ROOT } from '../../../course/paths.ts';
-import { until } from './start-cluster.ts';
+import { until } from '../../support/until.ts';
 
 /** This warning depends on the machine's load, and can appear anywhere in the output. */
 const BUSY = /^This machine is busy: .*\n/gm;

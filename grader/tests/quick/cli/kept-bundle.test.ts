@@ -1,10 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { bundlePrograms } from '../../../engine/parent/bundle/host-bundle.ts';
 import { findKeptBundle, keepBundle } from '../../../course/kept-bundle.mjs';
 import { createTestFolder } from '../../support/temp-folder.ts';
-import { TEST_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 
 /** A course with one source file and its bundle. */
 let root: string;
@@ -43,10 +42,12 @@ test('an edit is noticed even if it keeps the size and the modification time', a
   write('one');
   keepBundle(root, index(), bundle(), ['source.ts'], Date.now() + LATER);
   // File timestamps are coarse, so repeat the edit until the file's ctime changes.
-  await vi.waitFor(() => {
-    write('two');
-    expect(find()).toBeUndefined();
-  }, TEST_TIMEOUT);
+  await expect
+    .poll(() => {
+      write('two');
+      return find();
+    })
+    .toBeUndefined();
 });
 
 test.each(['', 'co', 'c0de', '{}', 'null'])('a cache file with %j is ignored', (text) => {

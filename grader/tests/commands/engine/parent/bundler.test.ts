@@ -14,7 +14,6 @@ import {
 import { makeClass, unchanged } from '../../class/make-class.ts';
 import { createSharedFolder } from '../../../support/temp-folder.ts';
 import { canSeeProcesses, listChildren, signal } from './processes.ts';
-import { TEST_TIMEOUT } from '../../../../tools/vitest/test-timeout.ts';
 
 const lab = findLab('lab1');
 const OVERFLOW = `let a: any;${'a='.repeat(480_000)}1;`;
@@ -111,6 +110,6 @@ test("time while the process is suspended doesn't count toward a timeout", async
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000);
   await sleep(1);
   expect(onLate).not.toHaveBeenCalled();
-  await vi.waitFor(() => expect(onLate).toHaveBeenCalledOnce(), TEST_TIMEOUT);
+  await expect.poll(() => onLate).toHaveBeenCalledOnce();
   timer.cancel();
 });

@@ -11,7 +11,8 @@ import { DATABASES } from '../../class/databases.ts';
 import { broken, makeClass, renamed, unchanged } from '../../class/make-class.ts';
 import { bundleWorker } from '../../class/bundle-worker.ts';
 import { createSharedFolder } from '../../../support/temp-folder.ts';
-import { canSeeProcesses, listChildren, pause, signal, until, waitForChild } from './processes.ts';
+import { until } from '../../../support/until.ts';
+import { canSeeProcesses, listChildren, pause, signal, waitForChild } from './processes.ts';
 import { runCommand } from '../../../../cli/main.ts';
 import { sumPoints } from '../../../support/sum-points.ts';
 

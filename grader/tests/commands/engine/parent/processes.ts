@@ -1,6 +1,6 @@
 /** Finds the processes that a test has started, on Linux. */
 import fs from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../../../support/until.ts';
 
 export const canSeeProcesses = fs.existsSync('/proc/self/stat');
 
@@ -26,14 +26,6 @@ export const listChildren = (parent: number, text = ''): number[] =>
     )
     .filter((pid) => readProc(pid, 'cmdline').includes(text))
     .map(Number);
-
-export async function until<T>(find: () => T | undefined | false): Promise<T> {
-  for (;;) {
-    const found = find();
-    if (found) return found;
-    await sleep(20);
-  }
-}
 
 export const waitForChild = (parent: number, text: string): Promise<number> =>
   until(() => listChildren(parent, text)[0]);
