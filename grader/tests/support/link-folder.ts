@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import type { TestContext } from 'vitest';
 
-/** Links to a folder, or skips the test on a system that has no links, such as Wine 8. */
+/** Links to a folder, or skips the test on a system that has no links, such as Wine. */
 export function linkFolder(target: string, link: string, skip: TestContext['skip']): void {
   try {
     fs.symlinkSync(target, link, 'junction');
