@@ -10,6 +10,8 @@ if [ -f "$cafile" ]; then
 fi
 passed=0
 failed=0
+reports=$(mktemp -d)
+trap 'rm -rf "$reports"' EXIT
 trap 'exit 130' INT
 
 # Usage: step NAME COMMAND...
@@ -30,13 +32,12 @@ step() {
 # that have this tag.
 test_step() {
   local results counts tests_passed tests_failed failed_before=$failed
-  results=$(mktemp)
+  results=$reports/$1.json
   step "$@" ${tag:+"--tagsFilter=$tag"} --reporter=default --reporter=json "--outputFile.json=$results"
   counts=$(node .ci/count-tests.mjs "$results" ${tag:+"$tag"})
   read -r tests_passed tests_failed <<<"${counts:-0 1}"
   passed=$((passed + tests_passed))
   failed=$((failed + tests_failed))
-  rm -f "$results"
   [ "$failed" -eq "$failed_before" ]
 }
 
@@ -45,7 +46,21 @@ install_tools() {
   [ "$(uname)" != Linux ] || step tools .ci/install-tools
 }
 
+# Installing deletes the cached results of tests, so it happens only if the packages or Node differ
+# from those of the last time.
+install_packages() {
+  local stamp=node_modules/.installed-for
+  [ -e "$stamp" ] && [ "$(describe_packages)" = "$(cat "$stamp")" ] && return
+  step install npm ci && describe_packages >"$stamp"
+}
+
+describe_packages() {
+  node --version
+  git hash-object package-lock.json node_modules/.package-lock.json
+}
+
 finish() {
+  node .ci/list-slowest-files.mjs "$reports"
   printf '\n%d passed, %d failed\n' "$passed" "$failed"
   exit $((failed > 0))
 }
