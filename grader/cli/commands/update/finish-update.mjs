@@ -37,17 +37,6 @@ function removeEmptyFolders(root, file) {
   }
 }
 
-/**
- * Deletes a file. Avoids `rmSync`, which silently does nothing in some Node versions on Windows.
- */
-function removeFile(file) {
-  try {
-    fs.unlinkSync(file);
-  } catch (error) {
-    if (error.code !== 'ENOENT') throw error;
-  }
-}
-
 /** Moves a file. Falls back to copying if the destination is on a different file system. */
 function moveFile(prepared, destination) {
   try {
@@ -80,7 +69,7 @@ function applyStep(root, { file, found: stateWhenPlanned, isRemoved }, index) {
   // Skip a step that already ran, or whose file has been edited since the plan was made.
   if (describeFile(destination) !== stateWhenPlanned) return;
   if (isRemoved) {
-    removeFile(destination);
+    fs.rmSync(destination, { force: true });
     removeEmptyFolders(root, file);
   } else if (fs.existsSync(prepared)) {
     fs.mkdirSync(path.dirname(destination), { recursive: true });
@@ -131,7 +120,7 @@ export function finishUpdate(root) {
     const { steps, branch } = readPlan(plan);
     for (const [index, step] of steps.entries()) retryIfLocked(() => applyStep(root, step, index));
     const isCommitted = !branch || moveBranch(root, branch);
-    retryIfLocked(() => removeFile(plan));
+    retryIfLocked(() => fs.rmSync(plan, { force: true }));
     // If the plan still existed, `resumeUpdate` would restart the command forever.
     if (fs.existsSync(plan)) throw new Error('its plan.json cannot be deleted');
     fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 });

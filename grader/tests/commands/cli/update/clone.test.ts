@@ -148,6 +148,7 @@ test('replaces an edited grader file only with --overwrite, and saves a copy', a
 
 test.each<[Texts, RegExp]>([
   [withVersion('1.8.12'), /has the older version 1.8.12, and you have 1.9.0/],
+  [withVersion('1.10.0', '>=100.0.0'), /needs Node 100.0.0 or later, and this is Node \d/],
   [{ 'package.json': '{' }, /is not a complete course: the course's package.json is missing/],
   [{ 'grader/start.mjs': undefined }, /is not a complete course: grader\/start.mjs is missing/],
   [{ [SERVER]: undefined }, /is not a complete course: labs\/lab1-rpc\/server.ts is missing/],

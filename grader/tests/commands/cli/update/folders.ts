@@ -95,8 +95,13 @@ export const withSkeleton = (file: string, text: string): Texts => ({
   [toOriginalPath(file, 'skeletons')]: text,
 });
 
-export const withVersion = (version: string): Texts => ({
-  'package.json': JSON.stringify({ name: 'partial-failure', version, dependencies: {} }),
+export const withVersion = (version: string, node?: string): Texts => ({
+  'package.json': JSON.stringify({
+    name: 'partial-failure',
+    version,
+    dependencies: {},
+    engines: node && { node },
+  }),
 });
 
 const describeCourse = (version: string): Texts => ({

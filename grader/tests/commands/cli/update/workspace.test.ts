@@ -19,14 +19,24 @@ function findKind(file: string): string {
 }
 
 /** A minimal version of the workspace that `init` creates. */
-async function createHandout(version: string, more: Texts = {}, grader = 'same'): Promise<Folder> {
+async function createHandout(
+  version: string,
+  more: Texts = {},
+  grader = 'same',
+  node?: string,
+): Promise<Folder> {
   const labs = {
     [CLIENT]: `client ${version}\n`,
     [SERVER]: `server ${version}\n`,
     [TYPES]: version,
   };
   const files = toBuffers({ ...labs, 'package.json': '{}', '.gitignore': '.grades/', ...more });
-  const packed = { ...labs, ...withVersion(version), [GRADER]: grader, 'grader/start.mjs': '' };
+  const packed = {
+    ...labs,
+    ...withVersion(version, node),
+    [GRADER]: grader,
+    'grader/start.mjs': '',
+  };
   const archive = await writeArchive(toBuffers(packed));
   const folder = Folder.create().write({ [COURSE_ARCHIVE]: '' });
   for (const [file, content] of files) folder.write({ [file]: `${content}` });
@@ -137,6 +147,8 @@ test('rejects handouts that are older, damaged, edited or missing a lab', async 
   const record = JSON.parse(student.read(RECORD_FILE) ?? '') as object;
   const cases: [source: string, sentence: RegExp][] = [
     [(await createHandout('1.0.9')).top, /has the older version 1.0.9, and you have 1.1.0/],
+    [(await createHandout('1.2.0', {}, 'same', '>=100.0.0')).top, /needs Node 100.0.0 or later/],
+    [Folder.create().write(withVersion('1.2.0', '>=100.0.0')).top, /needs Node 100.0.0 or later/],
     [(await createHandout('1.2.0')).top, /different handout: .* labs\/lab7-new/],
     [await damage({ [COURSE_ARCHIVE]: 'cut' }), /complete course: .course\/course.tgz differs/],
     [await damage({ [TYPES]: undefined }), /not a complete course: labs.*types.ts is missing/],
