@@ -5,6 +5,7 @@
  */
 import { parse, type AnyNode } from 'acorn';
 import { full } from 'acorn-walk';
+import { MUTATING_METHODS } from '../../../../engine/host/probes/mutating-methods.ts';
 import { applyEdits, type TextEdit } from '../../../../util/apply-edits.ts';
 
 /** The number of loop iterations and function calls between checks by the host. */
@@ -27,7 +28,6 @@ const PROLOGUE = `
 const MARK = '--$$marks < 0 && $$mark()';
 const GROWTH = '++$$growth';
 
-const GROWING_METHODS: ReadonlySet<string> = new Set(['push', 'unshift', 'set', 'add']);
 const PROMISE_METHODS: ReadonlySet<string> = new Set(['then', 'catch', 'finally']);
 
 function findMethodName(node: AnyNode): string {
@@ -46,7 +46,7 @@ const isText = (node: AnyNode): boolean =>
  * For example, returns `x` for `list.push(x)`.
  */
 function findGrowth(node: AnyNode): AnyNode | undefined {
-  if (node.type === 'CallExpression' && GROWING_METHODS.has(findMethodName(node))) {
+  if (node.type === 'CallExpression' && MUTATING_METHODS.get(findMethodName(node))?.mayGrow) {
     const [first] = node.arguments;
     return first?.type === 'SpreadElement' ? first.argument : first;
   }
@@ -72,7 +72,7 @@ function findKeyedWrite(node: AnyNode): AnyNode | undefined {
   if (node.type === 'AssignmentExpression' && node.operator === '=') return node.left;
   if (node.type !== 'CallExpression' || node.arguments[0]?.type === 'SpreadElement')
     return undefined;
-  return ['set', 'add'].includes(findMethodName(node)) ? node.callee : undefined;
+  return node.callee;
 }
 
 /** @param grown the result of `findGrowth(node)` */
