@@ -1,7 +1,7 @@
 import type { LifeHandle } from '#harness';
 import { NODE_MODULES } from './assert.ts';
 import { createConsole } from './create-console.ts';
-import { createAmbientGlobals } from './ambient-globals.ts';
+import { createAmbientGlobals, OMITTED_GLOBALS } from './ambient-globals.ts';
 
 /** The bundle's file name in stack traces. */
 export const SUBMISSION_FILE = 'submission.js';
@@ -64,10 +64,9 @@ export function createEvaluator(
  * Import `language/built-ins.ts` first.
  */
 export function compileUnisolated(code: string, harness: object): CompiledSubmission {
-  const globals = Object.defineProperties({}, createAmbientGlobals(code)) as Record<
-    string,
-    unknown
-  >;
+  // As in the sandbox, code that tests for an omitted global must find that it's missing.
+  const hidden = Object.fromEntries(OMITTED_GLOBALS.map((name) => [name, undefined]));
+  const globals = Object.defineProperties(hidden, createAmbientGlobals(code));
   const compile = (source: string): unknown =>
     // oxlint-disable-next-line no-eval -- `new Function` would move each line down by two
     (0, eval)(`(function (ambient) { with (ambient) { return ${source}\n} })`)(globals);
