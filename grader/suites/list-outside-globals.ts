@@ -1,26 +1,29 @@
 import { transformSync } from 'esbuild';
 
-const NAMES = ['process', 'fetch'];
 const MARK = 'OUTSIDE$';
+const USE = /OUTSIDE\$(process\??\.(?:env\.\w+|\w+)|\w+)/g;
 
-/** esbuild replaces only real globals, which tells them from a variable or method of that name. */
-const DEFINE = Object.fromEntries(
-  NAMES.flatMap((name) =>
-    [name, `globalThis.${name}`, `global.${name}`].map((written) => [written, `${MARK}${name}`]),
-  ),
-);
-
-const USE = /OUTSIDE\$(fetch|process(?:\??\.(?:env\.\w+|\w+))?)/g;
-
-/** Lists a module's uses of the globals that reach outside, such as `fetch` or `process.env.CI`. */
-export function listOutsideGlobals(file: string, source: string): string[] {
-  if (!NAMES.some((name) => source.includes(name))) return [];
+/**
+ * Lists a module's uses of some globals, with any member of `process` that it reads.
+ * esbuild replaces only real globals, which tells them from a variable or method of that name.
+ */
+export function listGlobalUses(file: string, source: string, names: readonly string[]): string[] {
+  if (!names.some((name) => source.includes(name))) return [];
   const loader = /\.[cm]?ts$/.test(file) ? 'ts' : 'tsx';
+  const define = Object.fromEntries(
+    names.flatMap((name) =>
+      [name, `globalThis.${name}`, `global.${name}`].map((written) => [written, `${MARK}${name}`]),
+    ),
+  );
   try {
-    const { code } = transformSync(source, { loader, define: DEFINE, logLevel: 'silent' });
+    const { code } = transformSync(source, { loader, define, logLevel: 'silent' });
     return [...code.matchAll(USE)].map(([, name = '']) => name.replace('?', ''));
   } catch {
     // Code that doesn't parse might use any of them.
-    return NAMES.filter((name) => source.includes(name));
+    return names.filter((name) => source.includes(name));
   }
 }
+
+/** Lists a module's uses of the globals that reach outside, such as `fetch` or `process.env.CI`. */
+export const listOutsideGlobals = (file: string, source: string): string[] =>
+  listGlobalUses(file, source, ['process', 'fetch']);

@@ -12,6 +12,7 @@ import {
 } from '../engine/parent/submission/submission.ts';
 import { findSourceLine } from './find-source-line.ts';
 import type { CustomSuite } from './custom-suite.ts';
+import { listGlobalUses } from './list-outside-globals.ts';
 import { listOutsideInputs } from './outside-inputs.ts';
 import { chooseReference, findMissingReferences } from './references.ts';
 import { rewriteSuite } from './rewrite-suite.ts';
@@ -27,17 +28,18 @@ const SUSPECT_COMPARISONS = 200;
 /** Stop comparing after this many events, so that long scenarios don't take too long. */
 const MAX_EVENTS = { routine: 30_000, suspect: 500_000 };
 
-const SKEWED_GLOBALS =
-  "import { Date, Math } from '#course/grader/engine/host/assertions/skewed-globals.ts';";
+const SKEWED_GLOBALS = '#course/grader/engine/host/assertions/skewed-globals.ts';
 
 /**
- * Appends an import that replaces `Date` and `Math` with the versions in skewed-globals.ts. Skips
+ * Appends an import that replaces the globals in skewed-globals.ts with its versions. Skips
  * CommonJS files, which an import would break.
  */
-const skewGlobals = (source: string): string =>
-  /\b(Date|Math)\b/.test(source) && /^\s*export\b|\bexport\s*(default\b|\{)/m.test(source)
-    ? `${source}\n${SKEWED_GLOBALS}`
-    : source;
+function skewGlobals(source: string, file: string): string {
+  if (!/^\s*export\b|\bexport\s*(default\b|\{)/m.test(source)) return source;
+  const used = new Set(listGlobalUses(file, source, ['Date', 'Math', 'Temporal']));
+  if (used.size === 0) return source;
+  return `${source}\nimport { ${[...used].join(', ')} } from '${SKEWED_GLOBALS}';`;
+}
 
 /** `inputs` has the stack of each call that the suite made to `Math.random` or the clock. */
 type Comparison = { readonly differs: boolean; readonly inputs: readonly string[] };
@@ -169,8 +171,7 @@ export class SuiteAuditor {
   }
 
   /**
-   * Runs a seed with the skewed `Date` and `Math`. If the run doesn't finish, retries with the real
-   * ones.
+   * Runs a seed with the skewed globals. If the run doesn't finish, retries with the real ones.
    */
   async #runSkewed(program: Program, id: string, seed: Seed): Promise<ScenarioResult | undefined> {
     return (

@@ -1,6 +1,7 @@
 /**
- * Replaces a suite's `Math` and `Date` while it's checked for determinism. Extreme values expose a
- * dependence that would otherwise show in one run out of thousands, or only on a different day.
+ * Replaces a suite's `Math`, `Date` and `Temporal` while it's checked for determinism. Extreme
+ * values expose a dependence that would otherwise show in one run out of thousands, or only on a
+ * different day.
  */
 import { addSighting } from './sightings.ts';
 
@@ -8,7 +9,7 @@ import { addSighting } from './sightings.ts';
 const CLOCK_OFFSET_MS = Date.UTC(1971, 6, 16, 11, 31, 31, 501);
 
 const recordCaller = (): void =>
-  addSighting('unseeded-input', new Error('caller').stack?.split('\n', 5).join('\n') ?? '');
+  addSighting('unseeded-input', new Error('caller').stack?.split('\n', 7).join('\n') ?? '');
 
 /**
  * A `Math.random` that usually returns a value very close to 0 or 1. Other values remain possible,
@@ -30,8 +31,24 @@ function createDate(...args: unknown[]): Date | string {
   return new.target ? date : date.toString();
 }
 
+const readInstant = (): Temporal.Instant => Temporal.Instant.fromEpochMilliseconds(now());
+
+const readZoned = (
+  zone: Temporal.TimeZoneLike = Temporal.Now.timeZoneId(),
+): Temporal.ZonedDateTime => readInstant().toZonedDateTimeISO(zone);
+
+const SkewedNow: typeof Temporal.Now = {
+  timeZoneId: Temporal.Now.timeZoneId,
+  instant: readInstant,
+  zonedDateTimeISO: readZoned,
+  plainDateTimeISO: (zone) => readZoned(zone).toPlainDateTime(),
+  plainDateISO: (zone) => readZoned(zone).toPlainDate(),
+  plainTimeISO: (zone) => readZoned(zone).toPlainTime(),
+};
+
 const { prototype, parse, UTC } = Date;
 const SkewedDate = Object.assign(createDate, { prototype, parse, UTC, now });
 const SkewedMath = Object.create(Math, { random: { value: random } }) as Math;
+const SkewedTemporal = Object.create(Temporal, { Now: { value: SkewedNow } }) as typeof Temporal;
 
-export { SkewedDate as Date, SkewedMath as Math };
+export { SkewedDate as Date, SkewedMath as Math, SkewedTemporal as Temporal };
