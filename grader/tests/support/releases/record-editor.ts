@@ -66,8 +66,8 @@ async function widenSidePane(tab: Page): Promise<void> {
 
 /**
  * Simulates a student who creates two files, deletes one, passes step A1, and plays on the board.
- * They then fail the first step of Lab 2, grade a missing import in Lab 7, continue from an answer in
- * Lab 6, resize a pane, and answer a note's prediction.
+ * They then fail the first step of Lab 2, grade a missing import in Lab 7, continue from an
+ * answer in Lab 6, resize a pane, and answer a note's prediction.
  * @param root a clone with Lab 1 solved and the site built in `site/`
  * @returns all of `localStorage`, as JSON
  */

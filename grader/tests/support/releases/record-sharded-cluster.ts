@@ -3,12 +3,19 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { Redis } from 'ioredis';
 import { findFreeAddresses } from '../../../cluster/free-ports.ts';
-import { SHARDED_CLUSTER, SHARDED_VALUES } from './recording.ts';
+import { SHARDED_CLUSTER, SHARDED_FOLDER, SHARDED_VALUES } from './recording.ts';
 
 /** @param root a clone of the release */
 export async function recordShardedCluster(root: string): Promise<void> {
   const { port } = (await findFreeAddresses(['redis'])).redis;
-  const args = ['grader/start.mjs', ...SHARDED_CLUSTER.split(' '), '--port', String(port)];
+  const args = [
+    'grader/start.mjs',
+    ...SHARDED_CLUSTER.split(' '),
+    '--data',
+    SHARDED_FOLDER,
+    '--port',
+    String(port),
+  ];
   const cluster = spawn(process.execPath, args, {
     cwd: root,
     env: { ...process.env, INIT_CWD: root },
