@@ -13,16 +13,18 @@ export const useLabAssertions = (root) => ({
   name: 'lab-assertions',
   setup({ onResolve, onLoad }) {
     const runtime = path.join(root, 'grader/engine/host/assertions');
-    onResolve({ filter: /^(vitest|(node:)?assert(\/strict)?)$/ }, ({ path: name, importer }) =>
-      LAB_TESTS.test(path.relative(root, importer).replaceAll(path.sep, '/'))
-        ? { path: name, namespace: 'lab-assertions' }
-        : undefined,
+    onResolve(
+      { filter: /^(vitest|fast-check|(node:)?assert(\/strict)?)$/ },
+      ({ path: name, importer }) =>
+        LAB_TESTS.test(path.relative(root, importer).replaceAll(path.sep, '/'))
+          ? { path: name, namespace: 'lab-assertions' }
+          : undefined,
     );
     onLoad({ filter: /./, namespace: 'lab-assertions' }, ({ path: name }) => {
       const builtIn = `node:${name.replace('node:', '')}`;
       const exports =
-        name === 'vitest'
-          ? "export * from './vitest.ts';"
+        name === 'vitest' || name === 'fast-check'
+          ? `export * from './${name}.ts';`
           : `export * from '${builtIn}'; export { default } from '${builtIn}';`;
       return { contents: `import './describe-assertion.ts'; ${exports}`, resolveDir: runtime };
     });

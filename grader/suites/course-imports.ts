@@ -29,6 +29,9 @@ export const courseImports = (suiteFolder: string): Plugin => ({
     });
     hooks.initialOptions.nodePaths = [path.dirname(packageFolder('zod'))];
     hooks.onResolve({ filter: /^vitest$/ }, () => ({ path: path.join(RUNTIME, 'vitest.ts') }));
+    hooks.onResolve({ filter: /^fast-check$/ }, ({ importer }) =>
+      isInside(importer, RUNTIME) ? undefined : { path: path.join(RUNTIME, 'fast-check.ts') },
+    );
     // Give the course's code a separate `assert`, so that its failures aren't blamed on a student.
     hooks.onResolve({ filter: /^(node:)?assert(\/strict)?$/ }, ({ path: name, importer }) =>
       isCourseSource(importer) && ![suiteFolder, RUNTIME].some((dir) => isInside(importer, dir))

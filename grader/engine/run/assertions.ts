@@ -12,3 +12,10 @@ export function recognizeAssertions(describeError: DescribeAssertion): void {
 
 /** Returns the report's text for a failed assertion, or undefined for any other error. */
 export const describeFailedAssertion: DescribeAssertion = (error) => describe?.(error);
+
+const laterChecks: (() => void)[] = [];
+
+/** Registers a check that throws if the current run's scenario has left an assertion unfinished. */
+export const checkAfterRun = (check: () => void): void => void laterChecks.push(check);
+
+export const takeLaterChecks = (): (() => void)[] => laterChecks.splice(0);

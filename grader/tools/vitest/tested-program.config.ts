@@ -8,6 +8,7 @@ import { rerunOnSave } from './rerun-on-save.ts';
 import { resolveLabImports } from './resolve-lab-imports.ts';
 import { useBundledKit } from './use-bundled-kit.ts';
 import { useTestedProgram } from './use-tested-program.ts';
+import { watchProperties } from './watch-properties.ts';
 
 const tested = findTestedProgram();
 
@@ -20,6 +21,7 @@ export default defineConfig({
         allowMissingHelpers(path.dirname(tested.entry)),
         resolveLabImports(tested),
         rerunOnSave(tested),
+        watchProperties(),
       ]
     : [],
 });

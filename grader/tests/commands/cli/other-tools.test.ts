@@ -131,3 +131,25 @@ test.each([[[]], [['--suites', 'yarn-suite']]])(
     expect([code, out]).toEqual([2, expect.stringMatching(/esbuild says: [^]*\.\.\/\.pnp\.cjs/)]);
   },
 );
+
+const PROPERTIES = `import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+const wrong = fc.property(fc.nat(), (n) => n < 0);
+const slow = fc.asyncProperty(fc.nat(), () => new Promise((end) => setTimeout(end, 1e6, false)));
+test('false and ignored', () => void fc.assert(wrong));
+test('unfinished', () => void fc.assert(slow));
+test('false and awaited', async () => await fc.assert(wrong));
+test('expected to be false', () => expect(fc.assert(wrong)).rejects.toThrow());
+test('true', () => void fc.assert(fc.property(fc.nat(), (n) => n >= 0)));`;
+
+test("a property that isn't awaited never passes unless it holds", async () => {
+  writeFiles(course.folder, { 'labs/lab1-rpc/c-server-crash.test.ts': PROPERTIES });
+  const { code, out } = await course.run(['open', 'lab1c']);
+  expect(out.match(/(?<=FAIL .* > ).*/g)).toEqual([
+    'false and ignored',
+    'unfinished',
+    'false and awaited',
+  ]);
+  expect(out).toMatch(/needs an await, and its property is false.\n.*c-server-crash.test.ts:5:/);
+  expect([code, out]).toEqual([1, expect.stringMatching(/Tests +3 failed \| 2 passed/)]);
+});

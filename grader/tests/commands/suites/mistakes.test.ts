@@ -56,15 +56,18 @@ test('the quick check finds rare and slow nondeterminism, but not a harmless clo
   const unstable = {
     rare: 'if (Math.random() < 1e-4) await check(story);',
     year: "await story.deposit('c1', new Date().getFullYear());",
+    day: "await story.deposit('c1', Temporal.Now.plainDateISO().day);",
     counter: 'if (++state.runs % 20 === 0) await check(story);',
     flag: 'assert(!state.isUsed); state.isUsed = true;',
     loaded: "await story.deposit('c1', (await import('../loaded.ts')).amount);",
   };
   const harmless = 'const t = Date.now(); assert(Math.abs(Date.now() - t) < 1e9);';
-  const suite = await load({ ...unstable, harmless });
+  const duration = "await story.sleep(Temporal.Duration.from('PT1S').total('milliseconds'));";
+  const suite = await load({ ...unstable, harmless, duration });
   const problems = await findNondeterministic(suite, suite.entries);
   expect([...problems.keys()]).toEqual(Object.keys(unstable));
   expect(problems.get('rare')).toMatch(/^scenarios\/rare.ts:5: /);
+  expect(problems.get('day')).toMatch(/^scenarios\/day.ts:5: .* reads .* the real clock/);
 });
 
 test('the quick check finds state that other scenarios or seeds leave behind', async () => {
@@ -142,6 +145,17 @@ test('if a suite has an unseeded input, only results that repeat count', async (
   expect(verdicts).toEqual(['suite broken', 'suite broken', 'suite broken', 'fail', 'pass']);
 });
 
+test("a property that isn't awaited never passes unless it holds", async () => {
+  const start = "const fc = await import('fast-check'); const options = { seed: 1 };";
+  const verdicts = await gradeMutant({
+    wrong: `${start} fc.assert(fc.property(fc.nat(), (n) => n < 0), options);`,
+    unfinished: `${start} fc.assert(fc.asyncProperty(fc.nat(), () => story.sleep(1e6)), options);`,
+    right: `${start} fc.assert(fc.property(fc.nat(), (n) => n >= 0), options);`,
+    awaited: `${start} await fc.assert(fc.asyncProperty(fc.nat(), () => story.sleep(1)), options);`,
+  });
+  expect(verdicts).toEqual(['broken', 'broken', 'pass', 'pass']);
+});
+
 test('a variable named process is no outside input', () => {
   const source = 'for (const process of all) { const first = process[0]; use(process.env); }';
   expect(scanForInputs('lab.ts', source)).toEqual([]);
@@ -153,6 +167,8 @@ test.each([
   ['a.ts', 'const { env } = process;', 'process', true],
   ['a.ts', "const fs = await import('fs/promises');", 'fs/promises', true],
   ['lab.ts', 'const isLate = new Date() > due;', 'new Date', true],
+  ['lab.ts', 'const { year } = Temporal.Now.plainDateISO();', 'Temporal.Now', true],
+  ['lab.ts', 'const { Now } = Temporal;', 'Temporal', true],
   ['a.ts', "f('http://a', globalThis.crypto.randomUUID());", 'crypto.randomUUID', false],
   ['a.ts', 'import { randomInt } from "node:crypto"; randomInt(2);', 'node:crypto', false],
   ['node_modules/a/a.js', 'process.env.PATH', 'process.env.PATH', false],
