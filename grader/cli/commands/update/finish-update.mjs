@@ -121,8 +121,6 @@ export function finishUpdate(root) {
     for (const [index, step] of steps.entries()) retryIfLocked(() => applyStep(root, step, index));
     const isCommitted = !branch || moveBranch(root, branch);
     retryIfLocked(() => fs.rmSync(plan, { force: true }));
-    // If the plan still existed, `resumeUpdate` would restart the command forever.
-    if (fs.existsSync(plan)) throw new Error('its plan.json cannot be deleted');
     fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
     return isCommitted ? [] : ["The update hasn't been committed to git yet. Run: npm run update"];
   } catch (error) {
