@@ -4,6 +4,7 @@ import type { FaultCount } from '../../engine/run/fault-count.ts';
 import type { MeasuredCost } from '../../kit/costs.ts';
 import type { SafeStorage } from './safe-storage.ts';
 import { countLatestPoints, type LabHistory } from '../../practice/progress/lab-history.ts';
+import { NO_PASS } from '../../practice/progress/pass-history.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
 
 /** A scenario's most recent passing result. */
@@ -39,7 +40,10 @@ export type GradeHistory = {
   readonly claims?: Readonly<Record<string, boolean>>;
   /** For each step, the fingerprint of the code with which it was reached. Added in 1.8.0. */
   readonly starts?: Readonly<Record<string, string>>;
-  /** For each step, the hash of the code that last failed it. Added in 1.9.0. */
+  /**
+   * For each step, the hash of the code that last failed it. Added in 1.9.0. It is `NO_PASS` for a
+   * step whose results were withdrawn, until all of its scenarios have been graded again.
+   */
   readonly failureStamps?: Readonly<Record<string, string>>;
   /** For each failing step, its rule or verdict. Added in 2.0.0, like `time`. */
   readonly failing?: Readonly<Record<string, string>>;
@@ -81,6 +85,12 @@ export const writeHistory = (
   { id }: { id: string },
   history: GradeHistory,
 ): void => storage.set(`history:${id}`, JSON.stringify({ ...history, time: Date.now() }));
+
+/** Lists the steps that have yet to be graded again since the lab's files were replaced. */
+export const listWithdrawnSteps = ({ steps, failureStamps = {} }: GradeHistory): string[] =>
+  Object.keys(failureStamps)
+    .filter((step) => failureStamps[step] === NO_PASS && steps[step] !== 'complete')
+    .toSorted();
 
 const toMap = <T>(record: Readonly<Record<string, T>> = {}): Map<string, T> =>
   new Map(Object.entries(record));

@@ -164,7 +164,7 @@ export class CodePane {
           if (!docChanged || this.#isFollowing) return;
           const text = state.doc.toString();
           if (transactions.flatMap(findReplacement).length === 0) this.#work.write(path, text);
-          else this.#work.replace({ [path]: text });
+          else this.#work.undoReplacement(path, text);
         }),
       ],
     });

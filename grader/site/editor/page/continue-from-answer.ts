@@ -55,6 +55,7 @@ export async function continueFromAnswer(context: AnswerContext, id: string): Pr
     identifyFiles(current) === identifyFiles(files) ? undefined : backUp(context, id, files);
   work.replaceLab(lab, files);
   if (!version) return;
+  context.passingVersions.markAnswer(files, id);
   hideNotice('kept');
   showNotice(ANSWER_NOTICE, {
     text:

@@ -2,7 +2,7 @@
 import { structuredPatch } from 'diff';
 import type { EditorLab, Files } from '../editor-data.ts';
 import type { PassingVersion, PassingVersions } from '../work/passing-versions.ts';
-import type { EarlierVersion, Work } from '../work/work.ts';
+import { folderOf, type EarlierVersion, type Work } from '../work/work.ts';
 import { button, html, openDialog } from './elements.ts';
 import { guardButton } from './guard-button.ts';
 
@@ -64,6 +64,7 @@ function createVersion(version: EarlierVersion, work: Work, onRestore: () => voi
 
 export type VersionsContext = {
   readonly lab: EditorLab;
+  readonly labs: readonly EditorLab[];
   readonly work: Work;
   readonly passingVersions: PassingVersions;
   /** Called after a single file has been restored. */
@@ -78,7 +79,9 @@ function createPassingVersion(
 ): HTMLElement {
   const { lab, work, passingVersions, restoreVersion } = context;
   const { steps, replaced, time } = version;
+  const answer = passingVersions.findAnswer(version);
   const title = [
+    ...(answer ? [html('b', {}, `The code of answer ${answer} `)] : []),
     ...(replaced ? [html('b', {}, `Your code before answer ${replaced.answer} `)] : []),
     ...(steps.length > 0 ? [html('b', { class: 'green' }, `✓ Passed ${steps.join(', ')} `)] : []),
   ];
@@ -106,19 +109,25 @@ function createPassingVersion(
 }
 
 export function showEarlierVersions(context: VersionsContext): void {
-  const { lab, work, passingVersions, onRestore } = context;
+  const { lab, labs, work, passingVersions, onRestore } = context;
   const close = (): void => dialog.close();
   const passed = passingVersions
     .list()
     .filter((version) => version.lab === lab.id)
     .map((version) => ({ ...version, item: createPassingVersion(version, context, close) }));
-  const lost = work.listEarlier().map((version) => ({
-    ...version,
-    item: createVersion(version, work, () => {
-      close();
-      onRestore(version.path);
-    }),
-  }));
+  // A lab that this site omits has no editor of its own, so its files are listed everywhere.
+  const isElsewhere = ({ path }: EarlierVersion): boolean =>
+    labs.some((other) => other.id !== lab.id && path.startsWith(folderOf(other)));
+  const lost = work
+    .listEarlier()
+    .filter((version) => !isElsewhere(version))
+    .map((version) => ({
+      ...version,
+      item: createVersion(version, work, () => {
+        close();
+        onRestore(version.path);
+      }),
+    }));
   const items = [...passed, ...lost].toSorted((a, b) => b.time - a.time).map(({ item }) => item);
   const text =
     'A copy of your code is saved here when a step passes, ' +

@@ -38,8 +38,8 @@ export class ReplacedProgress {
     return this.#storage.get(`replaced:${id}`);
   }
 
-  /** Withdraws the lab's results, and returns the steps to grade again, in order. */
-  withdraw({ lab, was, is }: Replacement): string[] {
+  /** Withdraws the lab's results, and marks the steps to grade again. */
+  withdraw({ lab, was, is }: Replacement): void {
     const history = readHistory(this.#storage, lab);
     const version = this.#versions
       .list()
@@ -51,7 +51,7 @@ export class ReplacedProgress {
     this.remember(lab, was, history);
     this.#storage.set(`replaced:${lab.id}`, String(Math.random()));
     // An empty history would make this the lab that the front page continues with.
-    if (steps.length === 0 && this.#storage.get(`history:${lab.id}`) === undefined) return [];
+    if (steps.length === 0 && this.#storage.get(`history:${lab.id}`) === undefined) return;
 
     const { costs = {}, points } = history;
     writeHistory(this.#storage, lab, {
@@ -65,7 +65,6 @@ export class ReplacedProgress {
       ...(points && { points }),
     });
     this.#storage.set(`old:${lab.id}`, steps.join(' '));
-    return steps;
   }
 
   #recall(lab: EditorLab, files: Files): Position | undefined {

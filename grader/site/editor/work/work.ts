@@ -55,6 +55,8 @@ export class Work {
   readonly #texts = new Map<string, string>();
   /** The files whose last change was made in this tab. */
   readonly #own = new Set<string>();
+  /** The replacements that this tab has made, oldest first. */
+  readonly #replacements: Replacement[] = [];
 
   constructor(storage: SafeStorage, labs: readonly EditorLab[], harness: Files = {}) {
     this.#storage = storage;
@@ -136,7 +138,25 @@ export class Work {
       if (text === undefined) this.#remove(path, 'deleted');
       else if (text !== this.read(path) && !this.isGiven(path)) this.#overwrite(path, text);
     }
-    for (const { lab, was } of before) this.onReplace({ lab, was, is: this.readLab(lab) });
+    for (const { lab, was } of before) {
+      const replacement = { lab, was, is: this.readLab(lab) };
+      this.#replacements.push(replacement);
+      this.onReplace(replacement);
+    }
+  }
+
+  /**
+   * Puts back the text that a file had before it was replaced, along with the other files that were
+   * replaced at the same time. Otherwise, the lab would be a mix of two programs.
+   */
+  undoReplacement(path: string, text: string): void {
+    const replacement = this.#replacements.findLast(
+      ({ was, is }) => was[path] === text && is[path] === this.read(path),
+    );
+    if (!replacement) return this.replace({ [path]: text });
+    const { was, is } = replacement;
+    const changed = Object.keys({ ...was, ...is }).filter((one) => was[one] !== is[one]);
+    this.replace(Object.fromEntries(changed.map((one) => [one, was[one]])));
   }
 
   /** Replaces a lab's files. Any file that the student added is deleted unless it's in `files`. */

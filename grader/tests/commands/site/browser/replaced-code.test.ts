@@ -58,12 +58,16 @@ async function continueFrom(tab: Tab, step: string): Promise<void> {
   await settle(tab);
 }
 
-async function restore(tab: Tab, ...texts: (string | RegExp)[]): Promise<void> {
+async function pressRestore(tab: Tab, ...texts: (string | RegExp)[]): Promise<void> {
   await tab.click('#versions');
   const all = tab.locator('dialog[open] details');
   const item = texts.reduce((items, hasText) => items.filter({ hasText }), all).first();
   await item.evaluate((details) => (details.open = true));
   await item.locator('button:has-text("Restore")').click();
+}
+
+async function restore(tab: Tab, ...texts: (string | RegExp)[]): Promise<void> {
+  await pressRestore(tab, ...texts);
   await settle(tab);
 }
 
@@ -97,31 +101,38 @@ async function openZip(tab: Tab, files: Record<string, string>): Promise<void> {
     mimeType: '',
     buffer: Buffer.from(writeZip(entries)),
   });
-  await waitForText(tab, '.notice', name);
-  await settle(tab);
+  await waitForText(tab, '.notice', `Opened ${name}`);
 }
 
 async function pressInCode(tab: Tab, ...keys: string[]): Promise<void> {
   for (const key of keys) await tab.press('.cm-content', key);
-  await settle(tab);
 }
 
-/** Each route starts with the code of answer A3, which has passed A1 to A3. */
+async function takeAnswer(tab: Tab, step: string): Promise<void> {
+  await pressAnswer(tab, step);
+  await waitForText(tab, '.notice', `code of answer ${step}`);
+}
+
+/**
+ * Each route starts with the code of answer A3, which has passed A1 to A3. It ends when the files
+ * have been replaced, without waiting for their grade.
+ */
 const ROUTES: Record<string, (tab: Tab) => Promise<unknown>> = {
-  'an earlier answer': (tab) => continueFrom(tab, 'A1'),
-  'a later answer': (tab) => continueFrom(tab, 'B2'),
+  'an earlier answer': (tab) => takeAnswer(tab, 'A1'),
+  'a later answer': (tab) => takeAnswer(tab, 'B2'),
   Undo: (tab) => tab.click('.notice >> text="Undo"'),
   'Ctrl+Z': (tab) => pressInCode(tab, 'ControlOrMeta+z'),
   'Ctrl+Z and redo': (tab) => pressInCode(tab, 'ControlOrMeta+z', 'ControlOrMeta+Shift+Z'),
-  'a passing version': (tab) => restore(tab, /Passed A1 /),
-  "an answer's backup": (tab) => restore(tab, 'Your code before answer'),
-  'an earlier file': (tab) => restore(tab, 'client.ts', 'before it was replaced', 'Math.abs'),
+  'a passing version': (tab) => pressRestore(tab, /Passed A1 /),
+  "an answer's backup": (tab) => pressRestore(tab, 'Your code before answer'),
+  'an earlier file': (tab) => pressRestore(tab, 'client.ts', 'before it was replaced', 'Math.abs'),
   'a reset': (tab) => tab.click('#reset'),
   'a zip': (tab) => openZip(tab, { [CLIENT]: CLIENT_THAT_BREAKS_A1 }),
   async 'a deletion'(tab) {
     const moved = 'labs/lab1-rpc/moved.ts';
     const text = buildProgramAfter(lab, 'A3').get('client.ts') ?? '';
     await openZip(tab, { [CLIENT]: "export * from './moved.ts';", [moved]: text });
+    await settle(tab);
     await tab.click('#tabs >> text=moved.ts');
     await tab.click('#delete');
   },
@@ -129,6 +140,24 @@ const ROUTES: Record<string, (tab: Tab) => Promise<unknown>> = {
     await replaceCode(tab, CLIENT_THAT_BREAKS_A1);
     await grade(tab, 'A2');
     await tab.click('text=Restore the code that passed A1');
+  },
+};
+
+async function reload(tab: Tab): Promise<void> {
+  await tab.reload();
+  await tab.waitForSelector('html[data-ready]');
+}
+
+const INTERRUPTIONS: Record<string, (tab: Tab) => Promise<unknown>> = {
+  nothing: settle,
+  'a grade': (tab) => grade(tab, 'A1'),
+  'a reload': reload,
+  async 'a second tab'(tab) {
+    const other = await tab.context().newPage();
+    await other.goto(tab.url());
+    await other.waitForSelector('html[data-ready]');
+    await grade(other as Tab, 'A1');
+    await other.close();
   },
 };
 
@@ -148,25 +177,35 @@ async function gradeAfresh(files: Record<string, string>) {
 const readHistory = (tab: Tab) =>
   tab.evaluate(`JSON.parse(localStorage['partial-failure:history:lab1'] ?? '{"verdicts":{}}')`);
 
-test('after every route, the steps and points are those of a fresh grade', async () => {
+test('after every route and interruption, the steps and points are those of a fresh grade', async () => {
   const tab = await passA1();
-  for (const [i, name] of createDice('routes').shuffled(Object.keys(ROUTES)).entries()) {
+  const dice = createDice('routes');
+  const interruptions = dice.shuffled(Object.keys(INTERRUPTIONS));
+  for (const [i, route] of dice.shuffled(Object.keys(ROUTES)).entries()) {
+    // An upload's own grade of the whole lab is a request, and an interruption cancels it.
+    const interruption = route === 'a zip' ? 'nothing' : interruptions[i % interruptions.length];
+    const name = `${route}, and then ${interruption}`;
     await tab.click('#tabs >> text=client.ts');
     await replaceCode(tab, `${FAILS_A2}Math.abs(${i});\n`);
     await continueFrom(tab, 'A3');
-    await ROUTES[name](tab);
+    await ROUTES[route](tab);
+    await tab.waitForTimeout(dice.between(0, 300));
+    await INTERRUPTIONS[interruption](tab);
     await settle(tab);
 
     const { green, points } = await readStanding(tab);
     const fresh = await gradeAfresh(await readFiles(tab));
     // Only the steps that the student has reached are graded again, unless the route is an upload.
-    const last = { 'an earlier answer': 'A1', 'a later answer': 'B2', 'a zip': 'Z' }[name] ?? 'A3';
+    const last = { 'an earlier answer': 'A1', 'a later answer': 'B2', 'a zip': 'Z' }[route] ?? 'A3';
     const earned = fresh.green.filter((step) => step <= last);
     expect(green, name).toBe(earned.join(' '));
     const { verdicts } = await readHistory(tab);
     const won = Object.keys(verdicts).filter((id) => fresh.history.verdicts[id] === 'pass');
     const expected = won.reduce((sum, id) => sum + fresh.history.points[id], 0);
     expect(points, name).toBe(expected);
+    // No step is left to grade, unless the code doesn't build.
+    const ungraded = await tab.evaluate(`localStorage['partial-failure:old:lab1']`);
+    expect(ungraded !== '', name).toBe(fresh.history.buildError !== undefined);
     expect(await tab.isVisible('#stale'), name).toBe(false);
   }
   expect(tab.errors).toEqual([]);
@@ -190,6 +229,7 @@ test('undoing a reset brings back the steps of code that was edited after its gr
   await settle(tab);
   expect(await readStanding(tab)).toEqual({ green: '', red: '', points: 0 });
   await pressInCode(tab, 'ControlOrMeta+z');
+  await settle(tab);
   expect(await readStanding(tab)).toEqual({ green: 'A1', red: '', points: 7 });
 });
 
@@ -233,6 +273,82 @@ const HOLD_GRADES = `{
     void released.then(() => post.call(this, message));
   };
 }`;
+
+/** Passes A1 to A3 and fails A4, takes A4's answer, and undoes that without a grade ending. */
+async function undoWithHeldGrade() {
+  const tab = await (await openProfile(browser)).openTab(EDITOR);
+  await replaceCode(tab, buildProgramAfter(lab, 'A3').get('client.ts') ?? '');
+  for (const step of ['A1', 'A2', 'A3', 'A4']) await grade(tab, step);
+  const earned = await readStanding(tab);
+  expect(earned.green).toBe('A1 A2 A3');
+  await continueFrom(tab, 'A4');
+  await tab.evaluate(HOLD_GRADES);
+  await tab.click('.notice >> text="Undo"');
+  expect(await readStanding(tab)).toMatchObject({ green: '', points: 0 });
+  return { tab, earned };
+}
+
+test("a failing grade that interrupts a regrade keeps its report, and the steps' points", async () => {
+  const { tab, earned } = await undoWithHeldGrade();
+  await tab.click('#grade-step');
+  await tab.evaluate('release()');
+  await settle(tab);
+  expect(await readStanding(tab)).toEqual(earned);
+  expect(await tab.innerText('#status')).toContain('Step A4: ');
+});
+
+test('a reload resumes a regrade', async () => {
+  const { tab, earned } = await undoWithHeldGrade();
+  await reload(tab);
+  await settle(tab);
+  expect(await readStanding(tab)).toEqual(earned);
+});
+
+test("the current code's pass wins over a failure of older code that ends first", async () => {
+  const { openTab } = await openProfile(browser);
+  const [older, newer] = [await openTab(EDITOR), await openTab(EDITOR)];
+  for (const [tab, step] of [
+    [older, 'A3'],
+    [newer, 'A5'],
+  ] as const) {
+    await replaceCode(tab, buildProgramAfter(lab, step).get('client.ts') ?? '');
+    await tab.evaluate(HOLD_GRADES);
+    await tab.click('#grade-part');
+  }
+  for (const tab of [older, newer]) {
+    await tab.evaluate('release()');
+    await settle(tab);
+  }
+  expect(await readStanding(newer)).toEqual({ green: 'A1 A2 A3 A4 A5', red: '', points: 25 });
+});
+
+test('Ctrl+Z undoes an answer in all of its files, and redo brings all of them back', async () => {
+  const tab = await passA1();
+  const own = await readFiles(tab);
+  await continueFrom(tab, 'B2');
+  const answer = await readFiles(tab);
+  await tab.click('#tabs >> text=client.ts');
+  await pressInCode(tab, 'ControlOrMeta+z');
+  await tab.click('#tabs >> text=server.ts');
+  expect(await tab.innerText('.cm-content')).toContain("todo('B1')");
+  expect(await readFiles(tab)).toMatchObject(own);
+  await tab.click('#tabs >> text=client.ts');
+  await pressInCode(tab, 'ControlOrMeta+Shift+Z');
+  expect(await readFiles(tab)).toEqual(answer);
+});
+
+test("an answer doesn't tick its unfinished part, or pass for the student's code", async () => {
+  const tab = await passA1();
+  await openZip(tab, { 'labs/lab3-raft/raft.ts': '// mine' });
+  await openZip(tab, { 'labs/lab3-raft/raft.ts': '// mine, later' });
+  await continueFrom(tab, 'A3');
+  expect(await tab.textContent('#report')).toMatch(/· Part A .* only \d graded +15\/15/);
+  expect(await tab.locator('.notice').allInnerTexts()).toEqual([expect.stringContaining('Undo')]);
+  await tab.click('#versions');
+  const versions = await tab.innerText('dialog[open]');
+  expect(versions).toContain('The code of answer A3 ✓ Passed A1, A2, A3');
+  expect(versions).not.toContain('raft.ts');
+});
 
 async function startSlowGrade() {
   const { openTab } = await openProfile(browser);
