@@ -1,5 +1,6 @@
 /** Finds the processes that a test has started, on Linux. */
 import fs from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../../../support/until.ts';
 
 export const canSeeProcesses = fs.existsSync('/proc/self/stat');

@@ -6,7 +6,7 @@ import { readDiagnostics } from '../../../../tools/check/read-diagnostics.ts';
 import { readTree } from '../../../../tools/check/tree.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
 
-test("finds a test's missing modules, exports and overrides, but no other errors", async () => {
+test("finds a test's missing names, modules, exports and overrides, but no other errors", async () => {
   const root = createTestFolder('missing-');
   const files = {
     'tsconfig.json': '{ "compilerOptions": { "types": [], "lib": ["es2023"] } }',
@@ -18,9 +18,10 @@ import { Raft } from './raft';
 class Renamed extends Raft { protected override watchForSilence() {} }
 class Misspelled extends Raft { protected override resetTimers() {} }
 class Correct extends Raft { protected override resetTimer() {} }
-const count: number = 'another type error';`,
+const count: number = 'another type error';
+void sleep(count);`,
   };
   for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(root, name), text);
   const found = findMissingNames(await readDiagnostics(root, 'tsconfig.json'), readTree(root));
-  expect(found.map(({ line }) => line)).toEqual([1, 2, 3, 5, 6]);
+  expect(found.map(({ line }) => line)).toEqual([1, 2, 3, 5, 6, 9]);
 });
