@@ -3,6 +3,7 @@ import type { Millis } from '#harness';
 import type { Cutoff, Verdict } from '../../../cluster/judge-run.ts';
 import type { StoredCluster } from '../../../cluster/stored-cluster.ts';
 import { formatCount } from '../../../formats/text/format-count.ts';
+import type { ClusterLab, ReadBack } from '../../../kit/cluster-lab.ts';
 
 export type EndedRun = {
   readonly endsAt: Millis;
@@ -10,8 +11,7 @@ export type EndedRun = {
   readonly cutoff: Cutoff | undefined;
   /** The number of runs in the traces, including this one. */
   readonly runs: number;
-  /** The demo's sentence about the data that it read back. */
-  readonly readBack: string | undefined;
+  readonly readBack: ReadBack | undefined;
 };
 
 function formatTime(ms: Millis): string {
@@ -19,8 +19,21 @@ function formatTime(ms: Millis): string {
   return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
+function describeReadBack({ read, written }: ReadBack): string {
+  const done = `Read back ${read.toLocaleString('en')} of the ${formatCount(written, 'written key')}.`;
+  if (read === written) return done;
+  return `${done} The others got no answer, so their values are unchecked.`;
+}
+
+const NOT_READ_BACK =
+  'The written keys had not been read back by then, so a lost write may have gone unnoticed.';
+
 /** Includes the number of answered calls, because a store that answers none breaks no rule. */
-export function describeCoverage(run: EndedRun, verdict: Verdict): string[] {
+export function describeCoverage(
+  { hasRedisPort }: ClusterLab,
+  run: EndedRun,
+  verdict: Verdict,
+): string[] {
   if (verdict.isSkipped) return ['The check was skipped.'];
   const cutoff = verdict.unclaimed ?? run.cutoff;
   const runs = run.runs > 1 ? ` in ${run.runs} runs on this folder` : '';
@@ -30,7 +43,8 @@ export function describeCoverage(run: EndedRun, verdict: Verdict): string[] {
     ? `This verdict covers only the first ${formatTime(cutoff.at)} of ${whole}, with ${calls}. ` +
       `Then ${cutoff.why}.`
     : `This verdict covers all ${whole}, with ${calls}.`;
-  return [covered, ...(run.readBack && !cutoff ? [run.readBack] : [])];
+  if (cutoff && hasRedisPort) return [covered, NOT_READ_BACK];
+  return run.readBack ? [covered, describeReadBack(run.readBack)] : [covered];
 }
 
 export const describeUnchecked = ({ hasCodeChanged }: StoredCluster): string =>

@@ -3,20 +3,24 @@ import type { Key, Operation, Value } from '../../../../labs/lab4-kv/types.ts';
 import { valueAfter } from '../story/index.ts';
 import { runCommand, STORE_COMMANDS } from './commands.ts';
 import { RedisError, type Reply } from './protocol.ts';
-import { NoAnswer, type Execute } from './store-access.ts';
+import { NoAnswer, StoreAccess } from './store-access.ts';
+
+const NO_LIMIT = { ms: 0, signal: new AbortController().signal };
 
 /** Creates an in-memory store that calls `before` ahead of each operation. */
 function createStore(before: (operation: Operation, data: Map<Key, Value>) => void = () => {}) {
   const data = new Map<Key, Value>();
-  const execute: Execute = async (operation) => {
+  const invoke = async (_node, _method, _clerk, operation) => {
     before(operation, data);
-    const found = data.get(operation.key) ?? null;
-    data.set(operation.key, valueAfter(found, operation));
-    return found;
+    const answer = data.get(operation.key) ?? null;
+    data.set(operation.key, valueAfter(answer, operation));
+    return { status: 'ok', answer };
   };
+  const layout = { client: 'c1', shards: 1, shardOf: () => 0 };
+  const store = new StoreAccess({ invoke, isRunning: () => true }, layout);
   return async (...command: string[]): Promise<Reply> => {
     try {
-      return await runCommand(STORE_COMMANDS, (_, task) => task(execute), command);
+      return await runCommand(STORE_COMMANDS, store, command, NO_LIMIT);
     } catch (error) {
       if (error instanceof RedisError) return { error: error.message };
       throw error;

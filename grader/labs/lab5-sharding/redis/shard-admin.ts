@@ -9,8 +9,10 @@ import {
 } from '../../../../labs/lab5-sharding/types.ts';
 import type { ClusterApi } from '../../../kit/cluster-lab.ts';
 import type { NodeRoles } from '../../../kit/lab-kit.ts';
+import { resolveOnAbort } from '../../../util/resolve-on-abort.ts';
 import { KeyedQueue } from '../../lab4-kv/redis/keyed-queue.ts';
 import { RedisError } from '../../lab4-kv/redis/protocol.ts';
+import { startTimeLimit } from '../../lab4-kv/redis/time-limit.ts';
 import { CONTROLLER, DIRECTORY, GROUPS } from '../story/cluster-nodes.ts';
 import { parseConfig } from '../story/map-tracker.ts';
 import type { MapReport } from './admin-boot.ts';
@@ -90,25 +92,25 @@ export class ShardAdmin {
   /**
    * Makes a change once the earlier ones have ended, and returns the resulting map.
    * @param choose picks the change when its turn has come
-   * @throws RedisError if the change isn't confirmed by the deadline of a clerk's call
+   * @param limit defaults to the deadline of a clerk's call
+   * @throws RedisError if the change isn't confirmed in time
    */
-  async change(choose: (map: Config) => Change): Promise<Config> {
-    let stage: 'waiting' | 'begun' | 'abandoned' = 'waiting';
+  async change(
+    choose: (map: Config) => Change,
+    { ms, signal } = startTimeLimit(DEADLINE * this.#user.slower),
+  ): Promise<Config> {
+    let hasBegun = false;
     const changed = this.#turns.run(CONTROLLER, async () => {
-      if (stage === 'abandoned') return undefined;
-      stage = 'begun';
+      if (signal.aborted) return undefined;
+      hasBegun = true;
       return this.#callController(choose(this.map));
     });
-    const deadline = DEADLINE * this.#user.slower;
-    const map = await Promise.race([changed, this.#user.sleep(deadline)]);
+    const map = await Promise.race([changed, resolveOnAbort(signal, undefined)]);
     if (map) return map;
-    const hasBegun = stage !== 'waiting';
-    stage = 'abandoned';
-    const unfinished = `is still unfinished after ${deadline / 1000} s`;
     throw new RedisError(
       hasBegun
-        ? `TRYAGAIN the change ${unfinished}; ${CONTROLLER} keeps trying`
-        : `TRYAGAIN an earlier change ${unfinished}, so this one was not made`,
+        ? `TRYAGAIN the change is still unfinished after ${ms / 1000} s; ${CONTROLLER} keeps trying`
+        : `TRYAGAIN the change's turn did not come within ${ms / 1000} s, so it was not made`,
     );
   }
 

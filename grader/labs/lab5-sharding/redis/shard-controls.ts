@@ -9,6 +9,7 @@ import {
 } from '../../../../labs/lab5-sharding/types.ts';
 import { readKey, type CommandTable } from '../../lab4-kv/redis/commands.ts';
 import { RedisError, type Command, type Reply } from '../../lab4-kv/redis/protocol.ts';
+import type { TimeLimit } from '../../lab4-kv/redis/time-limit.ts';
 import { GROUPS } from '../story/cluster-nodes.ts';
 import { describeMap, listSpares, type ShardAdmin } from './shard-admin.ts';
 
@@ -27,20 +28,20 @@ function readShard(text = ''): Shard {
 }
 
 export function createShardCommands(admin: ShardAdmin): CommandTable {
-  const join = async ([name]: Command): Promise<Reply> => {
+  const join = async ([name]: Command, limit: TimeLimit): Promise<Reply> => {
     const change = admin.planJoin([readGroup(name)]);
-    return { status: describeMap(await admin.change(() => change)) };
+    return { status: describeMap(await admin.change(() => change, limit)) };
   };
-  const leave = async ([name]: Command): Promise<Reply> => {
+  const leave = async ([name]: Command, limit: TimeLimit): Promise<Reply> => {
     const group = readGroup(name);
-    const map = await admin.change(() => ({ leave: [group] }));
+    const map = await admin.change(() => ({ leave: [group] }), limit);
     if (Object.keys(map.groups).join() === group)
       throw new RedisError(`ERR ${group} is the last group, so it can't leave`);
     return { status: describeMap(map) };
   };
-  const move = async ([shard, name]: Command): Promise<Reply> => {
+  const move = async ([shard, name]: Command, limit: TimeLimit): Promise<Reply> => {
     const change = { move: readShard(shard), to: readGroup(name) };
-    const map = await admin.change(() => change);
+    const map = await admin.change(() => change, limit);
     if (listSpares(map).includes(change.to))
       throw new RedisError(`ERR ${change.to} is not in the map. First: JOIN ${change.to}`);
     return { status: describeMap(map) };

@@ -50,8 +50,13 @@ test.skipIf(!canSeeProcesses)(
     command.child.stdin.write(leader);
     await command.find(new RegExp(`n${leader}: down[^]*n${leader}: (leader|follower) in term`));
     command.child.stdin.write('p');
-    await command.find(/The network is partitioned: n\d cannot reach the other nodes. Press p/);
-    command.child.stdin.write('pq');
+    const [, cut] = await command.find(
+      /is partitioned: (n\d) cannot reach the other nodes. Press p/,
+    );
+    await command.find(new RegExp(`^${cut}: .*, cut off$`, 'm'));
+    command.child.stdin.write('p');
+    await command.find(new RegExp(`is healed[^]*^${cut}: .* term \\d+$`, 'm'));
+    command.child.stdin.write('q');
     expect(await command.closed).toEqual([0, null]);
     expect(command.out).toMatch(/The partition is healed.\n(n\d: .*\n)*All nodes have stopped.\n/);
     expect(nodes.filter(isRunning)).toEqual([]);
@@ -136,18 +141,21 @@ test('prints an error if the lab is unimplemented or has no cluster mode', async
 
 test('the table has a line for each node, within 80 columns', () => {
   const facts = { term: '123', 'last index': '123456', applied: '123456', 'log length': '123456' };
-  const lines = clusterTable([
-    { key: '1', node: 'n1', state: 'leader', life: 1, memory: 123e6, facts },
-    { key: '2', node: 'n2', state: 'down', life: 0, memory: 0, facts: {} },
-    {
-      key: '3',
-      node: 'k1',
-      state: 'controller',
-      life: 1,
-      memory: 60e6,
-      facts: { calls: '123456' },
-    },
-  ]);
+  const lines = clusterTable(
+    [
+      { key: '1', node: 'n1', state: 'leader', life: 1, memory: 123e6, facts },
+      { key: '2', node: 'n2', state: 'down', life: 0, memory: 0, facts: {} },
+      {
+        key: '3',
+        node: 'k1',
+        state: 'controller',
+        life: 1,
+        memory: 60e6,
+        facts: { calls: '123456' },
+      },
+    ],
+    80,
+  );
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
   expect(`\n${lines.join('\n')}\n`).toMatchInlineSnapshot(`
     "
