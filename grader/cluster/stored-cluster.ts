@@ -1,6 +1,7 @@
 /** Makes sure that the disks in a `--data` folder are only reopened by a cluster that fits them. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { transformSync } from 'esbuild';
 import { z } from 'zod';
 import type { Millis, NodeId } from '#harness';
 import type { NodeRoles } from '../kit/lab-kit.ts';
@@ -16,8 +17,6 @@ const RECORD_FILE = 'cluster.json';
 const RECORD = z.object({
   version: z.literal(1),
   servers: z.int().positive(),
-  /** Whose code wrote the disks, for each lab that chooses how to store its state. */
-  authors: z.record(z.string(), z.string()),
   /** Only present while the traces hold every event since the disks were empty. */
   traces: z.object({ bytes: z.int(), endsAt: z.number(), runs: z.int() }).optional(),
 });
@@ -30,9 +29,10 @@ export type WantedCluster = {
   /** Every size that the lab can run at, in ascending order. */
   readonly sizes: readonly number[];
   readonly planNodes: (servers: number) => NodeRoles;
-  readonly authors: ClusterRecord['authors'];
   /** The program's bundled code. */
   readonly code: string;
+  /** Whether this program may run on disks that a different one wrote. */
+  readonly acceptsChanges: boolean;
 };
 
 export type StoredCluster = {
@@ -87,18 +87,37 @@ function chooseSize(
   return stored;
 }
 
-/** @throws UsageError if another program wrote the disks, whose format this one may misread */
-function assertSameAuthors(folder: string, stored: ClusterRecord, wanted: WantedCluster): void {
-  for (const [lab, author] of Object.entries(wanted.authors)) {
-    const former = stored.authors[lab] ?? author;
-    if (former === author) continue;
-    throw new UsageError(
-      `The disks in ${folder} were written by the ${lab} in ${former}, but this run uses ` +
-        `${author}, which may misread them. Use the same --solution, --entry and --base as ` +
-        'before, or choose a different folder. If both programs store their state in the same ' +
-        `form, delete ${path.join(folder, RECORD_FILE)}.`,
-    );
+/** Removes comments and layout from a bundle, which has no types to begin with. */
+const normalize = (code: string): string =>
+  transformSync(code, { minifyWhitespace: true, legalComments: 'none' }).code;
+
+type Comparison = 'same' | 'changed' | 'unknown';
+
+/** Compares `code` with the program that last ran in the folder. */
+function compareProgram(folder: string, code: string): Comparison {
+  try {
+    const last = fs.readFileSync(path.join(folder, PROGRAM_FILE), 'utf8');
+    return last === code || normalize(last) === normalize(code) ? 'same' : 'changed';
+  } catch {
+    return 'unknown';
   }
+}
+
+function describeOtherProgram(folder: string, program: Comparison): string {
+  const problem =
+    program === 'changed'
+      ? `The program has changed since it wrote the disks in ${folder}. An edit, a course update, ` +
+        'or a different --solution, --entry or --base can cause that.'
+      : `${path.join(folder, PROGRAM_FILE)} is missing or damaged, so it isn't known which ` +
+        'program wrote the disks.';
+  return [
+    problem,
+    'Nothing was started, because a program that stores its state in a different form could ' +
+      'destroy the data.',
+    'To go on with the same data, copy the folder as a backup, and add --accept-changes. The ' +
+      'folder then gets no more verdicts.',
+    'To start with empty disks, choose a different folder.',
+  ].join('\n');
 }
 
 /**
@@ -119,23 +138,23 @@ export function openStoredCluster(folder: string, wanted: WantedCluster): Stored
       `${folder} has no disk for ${joinNames(missing)}. A server that starts over with an empty ` +
         'disk can lose acknowledged writes. Restore what is missing, or choose a different folder.',
     );
-  if (!isFresh && record) assertSameAuthors(folder, record, wanted);
+  const program = compareProgram(folder, wanted.code);
+  if (program !== 'same' && !isFresh && !wanted.acceptsChanges)
+    throw new UsageError(describeOtherProgram(folder, program));
 
-  const program = path.join(folder, PROGRAM_FILE);
-  const hasCodeChanged = fs.existsSync(program) && fs.readFileSync(program, 'utf8') !== wanted.code;
   const bytes = measureTraces(folder, nodes);
   const traces = isFresh && bytes === 0 ? { bytes, endsAt: 0, runs: 0 } : record?.traces;
-  const isContinued = traces?.bytes === bytes && (bytes === 0 || !hasCodeChanged);
+  const isContinued = traces?.bytes === bytes && (bytes === 0 || program === 'same');
   const earlier = isContinued ? traces : undefined;
 
   const write = (ended?: ClusterRecord['traces']): void => {
-    const written: ClusterRecord = { version: 1, servers, authors: wanted.authors, traces: ended };
+    const written: ClusterRecord = { version: 1, servers, traces: ended };
     writeFileAtomic(file, `${JSON.stringify(written)}\n`);
   };
   write();
   return {
     roles,
-    hasCodeChanged: hasCodeChanged && !isFresh,
+    hasCodeChanged: program === 'changed' && !isFresh,
     earlier,
     recordEnd(endsAt) {
       if (earlier) write({ bytes: measureTraces(folder, nodes), endsAt, runs: earlier.runs + 1 });

@@ -8,13 +8,14 @@ import { cluster as lab4 } from '../../../labs/lab4-kv/cluster.ts';
 import { cluster as lab5 } from '../../../labs/lab5-sharding/cluster.ts';
 import { createTestFolder, writeFiles } from '../../support/temp-folder.ts';
 
+const CODE = 'save({ text: "a b" });';
 const WANTED: WantedCluster = {
   servers: undefined,
   defaultServers: 3,
   sizes: [1, 2, 3, 4, 5, 6, 7],
   planNodes: lab4.planNodes,
-  authors: { lab4: 'labs/lab4-kv' },
-  code: 'code',
+  code: CODE,
+  acceptsChanges: false,
 };
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5', 'c1'];
 
@@ -27,7 +28,7 @@ function writeDisks(nodes: readonly string[], folder = createTestFolder('disks-'
     writeFiles(folder, {
       [`${node}/journal-1`]: encodeRecord({ life: 1, saves: 1, cells: {} }),
       [`${node}/trace.jsonl`]: '{}\n',
-      'program.js': 'code',
+      'program.js': CODE,
     });
   return folder;
 }
@@ -65,14 +66,29 @@ test.each(['n2', 'n5', 'n5/journal-1'])('a folder without %s is rejected', (name
   expect(() => open(folder)).toThrow(`has no disk for ${name.slice(0, 2)}`);
 });
 
-test("another program's disks are rejected, but an edited program only loses the verdict", () => {
-  const folder = runOnce();
-  const authors = { lab4: 'solutions/lab4-kv' };
-  expect(() => open(folder, { authors })).toThrow('written by the lab4 in labs/lab4-kv');
-  expect(open(folder, { code: 'edit' })).toMatchObject({
-    hasCodeChanged: true,
-    earlier: undefined,
-  });
+test.each([
+  ['an edit', 'save({ text: "a  b" });', CODE, 'The program has changed'],
+  ['a damaged program.js', CODE, 'save({', 'program.js is missing or damaged'],
+  ['a missing program.js', CODE, undefined, 'program.js is missing or damaged'],
+])('after %s, a folder opens only on request, and loses its verdict', (_, code, last, error) => {
+  for (const folder of [runOnce(), writeDisks(FIVE)]) {
+    fs.rmSync(path.join(folder, 'program.js'));
+    if (last) writeFiles(folder, { 'program.js': last });
+    expect(() => open(folder, { code })).toThrow(error);
+    expect(open(folder, { code, acceptsChanges: true }).earlier).toBeUndefined();
+  }
+});
+
+test('comments, layout and file names are no change, so the verdict continues', () => {
+  const code = `// labs/moved.ts\n/*! License */\nsave({\n  /** Why. */\n  text: 'a b',\n})`;
+  expect(open(runOnce(), { code })).toMatchObject({ hasCodeChanged: false, earlier: { runs: 1 } });
+});
+
+test("2.1.0's record, which also names the program's folders, is continued", () => {
+  const traces = { bytes: 18, endsAt: 5, runs: 2 };
+  const record = { version: 1, servers: 5, authors: { lab4: 'solutions/lab4-kv' }, traces };
+  const folder = writeFiles(writeDisks(FIVE), { 'cluster.json': JSON.stringify(record) });
+  expect(open(folder).earlier).toEqual(traces);
 });
 
 test('traces continue only if the last run ended normally and they are unchanged', () => {
