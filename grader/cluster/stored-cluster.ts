@@ -114,8 +114,8 @@ function describeOtherProgram(folder: string, program: Comparison): string {
     problem,
     'Nothing was started, because a program that stores its state in a different form could ' +
       'destroy the data.',
-    'To go on with the same data, copy the folder as a backup, and add --accept-changes. The ' +
-      'folder then gets no more verdicts.',
+    'To go on with the same data, back up the folder, and add --accept-changes.',
+    'The folder then gets no more verdicts.',
     'To start with empty disks, choose a different folder.',
   ].join('\n');
 }

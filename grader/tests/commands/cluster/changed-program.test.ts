@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { editFile } from '../../../tools/edit-source.ts';
 import { readSampleProgram } from '../../support/sample-program.ts';
 import { createTestFolder, writeFiles } from '../../support/temp-folder.ts';
-import { connect, insist, listStoreFlags, startCommand } from './start-command.ts';
+import { connect, findPort, insist, listStoreFlags, startCommand } from './start-command.ts';
 
 /** Returns the content and the modification time of each file. */
 const readFolder = (folder: string) =>
@@ -39,7 +39,7 @@ test('lab4: a comment is no change, but an edit needs --accept-changes', async (
   const clerk = path.join(program, 'kv-clerk.ts');
   editFile(clerk, 'The index of the server', 'The number of the server');
   const commented = await start();
-  await connect(commented);
+  await findPort(commented);
   expect((await commented.quit()).verdict).toContain('in 2 runs on this folder');
 
   editFile(clerk, 'PAUSE: Millis = 20', 'PAUSE: Millis = 25');
