@@ -106,8 +106,8 @@ function compareProgram(folder: string, code: string): Comparison {
 function describeOtherProgram(folder: string, program: Comparison): string {
   const problem =
     program === 'changed'
-      ? `The program has changed since it wrote the disks in ${folder}. An edit, a course update, ` +
-        'or a different --solution, --entry or --base can cause that.'
+      ? `The program has changed since it wrote the disks in ${folder}. An edit, a course ` +
+        'update, or a different --solution, --entry or --base can cause that.'
       : `${path.join(folder, PROGRAM_FILE)} is missing or damaged, so it isn't known which ` +
         'program wrote the disks.';
   return [

@@ -20,7 +20,8 @@ function formatTime(ms: Millis): string {
 }
 
 function describeReadBack({ read, written }: ReadBack): string {
-  const done = `Read back ${read.toLocaleString('en')} of the ${formatCount(written, 'written key')}.`;
+  const keys = formatCount(written, 'written key');
+  const done = `Read back ${read.toLocaleString('en')} of the ${keys}.`;
   if (read === written) return done;
   return `${done} The others got no answer, so their values are unchecked.`;
 }
