@@ -69,7 +69,7 @@ test('an INCR whose write is under way may have been executed', async () => {
   expect(data.get('1')).toBe('1');
 });
 
-test('commands that wait for a clerk or for their key fail in time, and are never sent', async () => {
+test('commands that wait for a clerk or a key fail in time, and are never sent', async () => {
   const { data, calls, send, recover } = createStore();
   for (let n = 0; n < 10; n++) send(`INCR 1-${n}`);
   const waiting = [send('INCR 1-0'), send('SET 1-late x')];

@@ -83,7 +83,7 @@ test('redis-benchmark completes even if the leader is killed', async () => {
   expect({ finished, err, code }).toEqual({ finished: ['SET', 'GET', 'INCR'], err: '', code: 0 });
 });
 
-test("without a majority, redis-cli's prompt shows an unknown outcome, and can start a node", async () => {
+test("redis-cli's prompt shows an unknown outcome, and can start a node", async () => {
   const command = startCommand('lab4', '--solution', ...(await listStoreFlags()));
   const port = String(await findPort(command));
   const type = (line: string): string =>
