@@ -124,7 +124,7 @@ describe('keeps-trying', () => {
     const run = new HandWrittenBankRun().call('c1', 'm1');
     run.request('m1', 'r', 'c2');
     run.at(1000).request('m1', 'r', 'c2');
-    expect(run.at(2010).violations[0]?.text).toMatch(/ Its requests went to c2\.$/);
+    expect(run.at(2010).violations[0]?.text).toMatch(/ The call's requests went to c2\.$/);
   });
 
   test('reports a call that never sends a request', () => {

@@ -63,7 +63,7 @@ class ResultRules extends RulesWithFacts<Context, RunFacts> {
     if (allowed.some((balance) => isDeepEqual({ balance }, value))) return;
     const text =
       `${call.to} answered ${describeCall(call)} with ${toText(value)}, but account ` +
-      `${formatName(account)} has ${allowed.at(-1)}. It read a ledger without entry ` +
+      `${formatName(account)} has ${allowed.at(-1)}. The result must reflect entry ` +
       `${entry.receipt}, whose call had returned before the read began.`;
     this.report('results-match-ledger', call.to, text, [
       citeEntry(entry),

@@ -130,7 +130,7 @@ class ServerRules extends Rules<Context> {
     const step = isLost ? undefined : last;
     const returned = step
       ? `executing it returned ${toText(step.value)}`
-      : `it hasn't executed the call${isLost ? ' since its restart' : ''}`;
+      : `${node} hasn't executed the call${isLost ? ' since its restart' : ''}`;
     const text =
       `${node} replied to ${describeCall(call)} with ${toText(value)}, but ${returned}.` +
       (step ? explainIfAlike('result', step.value, value) : '');
@@ -150,11 +150,11 @@ class ServerRules extends Rules<Context> {
     const step = server.steps.get(call.memo)?.at(-1);
     const { length } = server.entries;
     const why = !step
-      ? "It hasn't executed the call."
+      ? `${node} hasn't executed the call.`
       : step.life < life
-        ? 'It executed the call before its restart, and the entry was lost.'
+        ? `${node} executed the call before its restart, and the entry was lost.`
         : step.receipts === length
-          ? `The call ran, but its ledger has ${length} entries, the same number as on disk.`
+          ? `The call ran, but ${node}'s ledger has ${length} entries, the same number as on disk.`
           : 'A crash now would lose the call.';
     const text =
       `${node} replied ok to ${describeCall(call)} with no ledger entry for it on disk. ` + why;

@@ -149,7 +149,7 @@ class SilenceRule extends RulesWithFacts<Context, RunFacts> {
       return this.#reportForgottenIntent({ node, to }, call, life, now - since);
     }
     const asked = call.last?.to ?? to;
-    const elsewhere = asked === to ? '' : ` Its requests went to ${asked}.`;
+    const elsewhere = asked === to ? '' : ` The call's requests went to ${asked}.`;
     const text =
       `${node} sent nothing to ${to} for ${formatMs(now - since)} while ${call.method} ` +
       `${call.memo} was pending; the limit is ${formatMs(MAX_SILENCE)}.${elsewhere}`;

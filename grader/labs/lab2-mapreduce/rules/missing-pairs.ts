@@ -23,7 +23,7 @@ export function describeChangedKey(
   const isAlike = (key: Key): boolean => key.toLowerCase().includes(instead.toLowerCase());
   const { key } = skipped.find((line) => isAlike(line.key)) ?? skipped[0];
   return (
-    `Map tasks emit the key ${quote(key)}, but ${by} never reduced it. It reduced ` +
+    `Map tasks emit the key ${quote(key)}, but ${by} never reduced it. Instead, ${by} reduced ` +
     `${quote(instead)} with ${count} value${count === 1 ? '' : 's'}, although map tasks emit ` +
     `${emitted(instead)} for that key.`
   );

@@ -160,7 +160,7 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     const have = [id, ...acks.map(([peer]) => peer)];
     const text =
       `${id} leads term ${leadingTerm} and treats entry ${index} as committed, knowing only of ` +
-      `copies on ${joinNames(have)}. The newest configuration in its log is ` +
+      `copies on ${joinNames(have)}. The newest configuration in ${id}'s log is ` +
       `${describeConfiguration(configuration)}, so it needs ${majoritySize(configuration)} of ` +
       'those servers.';
     const ackProofs = acks
@@ -185,9 +185,9 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     if (counted.length >= majoritySize(configuration)) return;
     const text =
       `${id} leads term ${term} with votes from ${joinNames(votes)}. The newest configuration in ` +
-      `its log is ${describeConfiguration(configuration)}, so it needs ` +
+      `${id}'s log is ${describeConfiguration(configuration)}, so it needs ` +
       `${majoritySize(configuration)} of those servers.` +
-      describeInstalled(server.installedSnapshots, configuration);
+      describeInstalled(id, server.installedSnapshots, configuration);
     const began = campaign ? [cite(campaign.event, `starts an election in term ${term}`)] : [];
     this.report('counts-by-newest', id, text, [
       ...this.#arrivalOf(server, configuration),
@@ -239,7 +239,7 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
     const text =
       `${id}'s snapshot covers entries up to ${lastIncludedIndex} and lists ${said}, but the ` +
       `configuration at that index is ${describeConfiguration(valid)}.` +
-      describeInstalled(installedSnapshots, valid);
+      describeInstalled(id, installedSnapshots, valid);
     const verb = event.type === 'send' ? 'sends' : 'saves';
     const now = cite(event, `${verb} a snapshot up to entry ${lastIncludedIndex}, with ${said}`);
     this.report('snapshot-servers', id, text, [now]);
@@ -284,14 +284,14 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
       this.report(
         'one-change-at-a-time',
         id,
-        `${start}. The previous one is ${describeConfiguration(previous)}, but it only knows ` +
+        `${start}. The previous one is ${describeConfiguration(previous)}, but ${id} only knows ` +
           `that entries up to ${bound} are committed.`,
         [now],
       );
     const term = view.termAt(bound) ?? leadingTerm;
     if (term === leadingTerm) return;
     const text =
-      `${start} before committing an entry of its own term. It only knows that entries up to ` +
+      `${start} before committing an entry of its own term. ${id} only knows that entries up to ` +
       `${position({ index: bound, term })} are committed.`;
     this.report('own-term-first', id, text, [...server.citeLeading(leadingTerm), now]);
   }

@@ -44,7 +44,7 @@ describe('counts-by-newest', () => {
     expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
     expect(run.violations[0]?.text).toBe(
       'n1 leads term 1 and treats entry 2 as committed, knowing only of copies on n1 and n2. The ' +
-        'newest configuration in its log is n1, n2, n3, n4 (entry 2), so it needs 3 of those ' +
+        "newest configuration in n1's log is n1, n2, n3, n4 (entry 2), so it needs 3 of those " +
         'servers.',
     );
   });

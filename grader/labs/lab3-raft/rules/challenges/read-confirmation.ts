@@ -89,8 +89,8 @@ class ReadConfirmationRule extends Rules<Context> implements Monitor {
     const servers = configurations.at(-1) ?? [];
     const text =
       `${node} answers a read, but ${others.length > 0 ? `only ${joinNames(others)}` : 'nobody'} ` +
-      'confirmed its term in a reply to a request sent after the read began. A majority of ' +
-      `${joinNames(servers)} could have elected a different leader before the read.`;
+      `confirmed ${node}'s term in a reply to a request sent after the read began. A majority ` +
+      `of ${joinNames(servers)} could have elected a different leader before the read.`;
     this.report('read-is-confirmed', node, text, [
       cite(read.event, 'a read begins'),
       cite(event, 'answers the read'),

@@ -17,9 +17,9 @@ const TRANSFER_TIMEOUT = ELECTION_TIMEOUT_MAX + 50;
 
 /** The hint to show for each stage at which a transfer can get stuck. */
 const STAGES = {
-  asked: "It hasn't sent TimeoutNow. When does it check the successor's matchIndex?",
+  asked: "TimeoutNow hasn't been sent. When does your leader check the successor's matchIndex?",
   TimeoutNow:
-    "It sent TimeoutNow, but the successor hasn't started an election. When does your leader " +
+    "TimeoutNow was sent, but the successor hasn't started an election. When does your leader " +
     'send TimeoutNow, and what does the handler do?',
   PreVote:
     'After TimeoutNow, the successor has asked for pre-votes. How does a server reply to a ' +

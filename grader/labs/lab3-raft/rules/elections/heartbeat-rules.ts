@@ -152,7 +152,7 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     const text =
       `${from} leads term ${leadership.term}, but sent nothing to ${to} for ` +
       `${formatMs(at - last.at)}, although ${to} had replied. A heartbeat is due every ` +
-      `${HEARTBEAT_INTERVAL} ms.${this.#describeSilence(leadership, last.at)}`;
+      `${HEARTBEAT_INTERVAL} ms.${this.#describeSilence(leadership, last.at, at)}`;
     this.report('sends-heartbeats', from, text, [
       citeRequest(last.request),
       cite(last.answered.event, `receives ${to}'s reply`),
@@ -197,8 +197,8 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
         return;
       const text =
         `${server.id} has ${voters.size} of ${serverNames.length} votes in term ${term} ` +
-        `(${[...voters].join(', ')}), which is a majority, but ${formatMs(now - at)} later it ` +
-        "still hasn't sent an AppendEntries.";
+        `(${[...voters].join(', ')}), which is a majority, but ${formatMs(now - at)} later ` +
+        `${server.id} still hasn't sent an AppendEntries.`;
       const first = cite(event, `receives ${from}'s vote, which makes a majority`);
       this.report('sends-heartbeats', server.id, text, [first]);
     });
@@ -220,12 +220,12 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
     const ended = refusal && refusal.at >= (this.#lastSent(leadership)?.at ?? 0);
     const refused = ended ? [refusal] : [];
     const why =
-      refused.length > 0 ? ' A refusal in its own term is not a reason to stop leading.' : '';
+      refused.length > 0 ? " A refusal in the leader's own term is no reason to stop leading." : '';
     const to = by === server ? 'any follower' : by.id;
     const text =
       `${server.id} leads term ${term} and has seen no newer term, but it has sent nothing to ` +
       `${to} for ${formatMs(at - last.at)}. Now ${by.id} starts ${what}.${why}` +
-      this.#describeSilence(leadership, last.at);
+      this.#describeSilence(leadership, last.at, at);
     this.report('sends-heartbeats', server.id, text, [citeRequest(last.request), ...refused, now]);
   }
 
@@ -233,20 +233,30 @@ class HeartbeatRules extends RulesWithFacts<Context, RunFacts> {
    * Describes what else the leader did while its heartbeat was overdue, and which followers hadn't
    * replied. The text begins with a space.
    */
-  #describeSilence({ server, lastSentTo, lastReplyFrom }: Leadership, since: Millis): string {
-    const sent = [...lastSentTo].filter(([, { at }]) => at > since).map(([to]) => to);
+  #describeSilence(
+    { server, lastSentTo, lastReplyFrom }: Leadership,
+    since: Millis,
+    now: Millis,
+  ): string {
+    const requests = [...lastSentTo.values()].map(({ request }) => request);
+    const sent = Map.groupBy(
+      requests.filter(({ at }) => at > since),
+      ({ method }) => method,
+    );
     const proposal = this.#lastProposal;
-    const unanswered = [...lastSentTo]
-      .filter(([to, { at }]) => (lastReplyFrom.get(to) ?? 0) < at)
-      .map(([to]) => to);
+    const unanswered = requests
+      .filter(({ to, at }) => (lastReplyFrom.get(to) ?? 0) < at)
+      .map(({ to, at }) => `${to} (sent ${at === now ? 'just now' : `${formatMs(now - at)} ago`})`);
     const did = [
       ...(proposal?.server === server && proposal.at > since ? ['accepted a proposal'] : []),
-      ...(sent.length > 0 ? [`sent requests to ${joinNames(sent)}`] : []),
+      ...[...sent].map(
+        ([method, all]) => `sent ${method} to ${joinNames(all.map(({ to }) => to))}`,
+      ),
     ];
-    const meanwhile = did.length === 0 ? '' : ` Meanwhile it ${did.join(' and ')}.`;
-    return unanswered.length === 0
-      ? meanwhile
-      : `${meanwhile} It has received no reply to its last request to ${joinNames(unanswered)}.`;
+    const meanwhile =
+      did.length === 0 ? '' : ` During that silence, ${server.id} ${did.join(' and ')}.`;
+    const waiting = `${server.id} has no reply yet to its last request to ${joinNames(unanswered)}`;
+    return unanswered.length === 0 ? meanwhile : `${meanwhile} ${waiting}.`;
   }
 
   #lastSent({ lastSentTo }: Leadership): LastSentRequest | undefined {

@@ -46,13 +46,14 @@ export const describeConfiguration = ({ servers, index }: PlacedConfiguration): 
  * snapshot.
  */
 export function describeInstalled(
+  server: NodeId,
   installed: ReadonlySet<Index>,
   { index }: PlacedConfiguration,
 ): string {
   const covering = [...installed].find((one) => index > 0 && one >= index);
   if (covering === undefined) return '';
   return (
-    ` It received a snapshot up to entry ${covering}, which includes that configuration. ` +
+    ` ${server} received a snapshot up to entry ${covering}, which includes that configuration. ` +
     'What does your InstallSnapshot handler do with `servers`?'
   );
 }

@@ -35,8 +35,8 @@ function describeInstalled(follower: NodeId, installed: Index | undefined, asked
 function describeHint(conflictIndex: Index | undefined, prevLogIndex: Index): string {
   if (conflictIndex === undefined || conflictIndex <= prevLogIndex) return '';
   return (
-    ` Its conflictIndex, ${conflictIndex}, doesn't point to an earlier entry. How does your ` +
-    'follower compute that hint?'
+    ` The refusal's conflictIndex, ${conflictIndex}, doesn't point to an earlier entry. How does ` +
+    'your follower compute that hint?'
   );
 }
 

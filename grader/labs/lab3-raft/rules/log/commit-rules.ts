@@ -198,7 +198,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
     if (replicated < index && inMemory >= index)
       return report(
         'commit-self-durable',
-        `It has a majority only if it counts its own copy, but its disk has ` +
+        `The entry has a majority only if ${id} counts its own copy, but its disk has ` +
           `${describeLogEnd(view)}.`,
       );
     return report(

@@ -157,8 +157,8 @@ class NewEntryRules extends RulesWithFacts<Context, RunFacts> {
     );
     if (!stale) return;
     const text =
-      `${id} accepts entries from a leader of term ${stale.request.args.term}, although it had ` +
-      `already reached term ${stale.knownTerm}.`;
+      `${id} accepts entries from a leader of term ${stale.request.args.term}, although ${id} ` +
+      `had already reached term ${stale.knownTerm}.`;
     const now = cite(event, `saves ${describeLogEnd(view)}`);
     this.report('refuses-old-terms', id, text, [citeArrival(stale), now]);
   }

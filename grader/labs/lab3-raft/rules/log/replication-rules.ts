@@ -119,7 +119,7 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
     if (isStart || (prev.index > 0 && (own || this.facts.entryTree.find(prev)))) return;
     const text =
       `${id} sends prevLogIndex ${prev.index} with prevLogTerm ${prev.term}, but no leader ` +
-      `created such an entry. Its disk has ${describeLogEnd(view)}, and ${to}'s has ` +
+      `created such an entry. ${id}'s disk has ${describeLogEnd(view)}, and ${to}'s has ` +
       `${describeLogEnd(this.facts.server(to).view)}.` +
       (prev.index > 0 && prev.index <= view.base.index
         ? ` ${id}'s snapshot covers entries up to ${view.base.index}. For which of them does ` +
@@ -160,7 +160,7 @@ class ReplicationRules extends RulesWithFacts<Context, RunFacts> {
     if (!newer) return;
     const text =
       `${id} still acts as leader of term ${term}, although it received ` +
-      `${describeTermSource(newer)} with term ${newer.term} and its log has changed.`;
+      `${describeTermSource(newer)} with term ${newer.term} and its own log has changed.`;
     this.report('step-down', id, text, [citeTermArrival(newer), now]);
   }
 

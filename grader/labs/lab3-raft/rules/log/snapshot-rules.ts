@@ -155,7 +155,7 @@ class SnapshotRules extends RulesWithFacts<Context, RunFacts> {
     if (!staleSnapshots.has(index) || installedSnapshots.has(index)) return;
     const text =
       `${id} accepts a snapshot that covers entries up to ${index} from a leader of an older ` +
-      `term, although it had already reached term ${knownTerm}.`;
+      `term, although ${id} had already reached term ${knownTerm}.`;
     this.report('refuses-old-terms', id, text, [now]);
   }
 

@@ -239,7 +239,7 @@ describe('after a restart', () => {
     run.save('n2', { snapshot: snapshotAt(3, 2) }).restart('n2');
     run.exchange(run.append('n1', 'n2', 1, [3, 2]), createAppendRefusal(1));
     expect(run.violations.find(({ rule }) => rule === 'accepts-matching-entries')?.text).toMatch(
-      /a snapshot that ends with it\. Its saved log has 3\/t1, .* When your server starts, .*\?$/,
+      /a snapshot that ends with it\. The saved log has 3\/t1, .* When your server starts, .*\?$/,
     );
   });
 

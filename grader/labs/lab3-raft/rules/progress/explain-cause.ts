@@ -38,7 +38,7 @@ function describeFormerRole(server: ServerState): string | undefined {
 export function describeOpenSave(server: ServerState, now: Millis, cell: string): string {
   const { openSaves, lastSavedAt, lastSavedCells } = server;
   if (openSaves > 0) return 'A save has started but not finished.';
-  if (lastSavedAt === undefined) return 'It has saved nothing since it started.';
+  if (lastSavedAt === undefined) return `${server.id} has saved nothing since it started.`;
   const when =
     lastSavedAt === now ? 'just now' : ifTimed(`${formatMs(now - lastSavedAt)} ago`, 'earlier');
   const omission = cell in lastSavedCells ? '' : `, but didn't include "${cell}"`;
@@ -95,18 +95,18 @@ export function describeLossCause(
   // The log hasn't grown since the server stepped down, so stepping down is the likely cause.
   if (latest && role !== undefined && latest.at >= (grown?.at ?? 0))
     return (
-      ` It ${role} until it received ${describeTermSource(latest)} with term ${latest.term}, and ` +
-      'has just become a follower.'
+      ` ${server.id} ${role} until it received ${describeTermSource(latest)} with term ` +
+      `${latest.term}, and has just become a follower.`
     );
   if (!last || last.request.method !== 'AppendEntries') return '';
   if (grown && grown.at > last.at && lost >= grown.from)
     return (
-      ` It saved entry ${lost}${ifTimed(` ${formatMs(grown.at - last.at)}`)} after this ` +
-      'AppendEntries arrived. Can your server handle two requests at the same time?'
+      ` ${server.id} saved entry ${lost}${ifTimed(` ${formatMs(grown.at - last.at)}`)} after ` +
+      'this AppendEntries arrived. Can your server handle two requests at the same time?'
     );
   const { prevLogIndex, entries } = last.request.args;
   return prevLogIndex + entries.length === server.view.lastIndex
-    ? ' Its log now ends where this AppendEntries ends.'
+    ? ` ${server.id}'s log now ends where this AppendEntries ends.`
     : '';
 }
 

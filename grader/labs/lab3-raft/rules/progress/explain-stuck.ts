@@ -126,12 +126,12 @@ export class ReplicationTrail {
       ? `${id} has acknowledged only entries up to ${ack.index}`
       : `${id} has acknowledged nothing in this term`;
     const sent = withEntries
-      ? `${node} last sent it entries at ${formatMs(withEntries.at)}`
-      : `${node} has sent it no entries in this term`;
+      ? `${node} last sent entries to ${id} at ${formatMs(withEntries.at)}`
+      : `${node} has sent ${id} no entries in this term`;
     const answer = reply
       ? `In the last reply that ${node} received, at ${formatMs(reply.at)}, ${id} ` +
         describeReply(reply)
-      : `${node} has received no reply from it`;
+      : `${node} has received no reply from ${id}`;
     const text = ` ${known}, and its disk has ${describeLogEnd(view)}. ${sent}. ${answer}.`;
     return { node, text, event: citeRequest(withEntries ?? request) };
   }

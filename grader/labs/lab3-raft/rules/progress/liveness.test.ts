@@ -217,12 +217,22 @@ describe('sends-heartbeats', () => {
     expect((run.violations[0] as Violation).node).toBe('n1');
   });
 
+  test('names the leader, its requests, and the age of an unanswered one', () => {
+    const run = beats(beats(lead(), 1000), 1500, 1, ['n3']).at(1510);
+    run.append('n1', 'n3', 1, [0, 0]);
+    run.at(1512).requestVote('n2', 'n1', 2);
+    expect(run.violations[0]?.text).toContain(
+      'Now n2 starts an election. During that silence, n1 sent AppendEntries to n3. ' +
+        'n1 has no reply yet to its last request to n3 (sent 2 ms ago).',
+    );
+  });
+
   test('reports a leader that stops after a refusal, and explains the mistake', () => {
     const run = beats(lead(), 1000);
     run.exchange(run.append('n1', 'n2', 1, [1, 1]), createAppendRefusal(1));
     run.at(1300).requestVote('n1', 'n2', 2);
     expect(run.brokenRules).toEqual(['sends-heartbeats']);
-    expect(run.violations[0]?.text).toContain('A refusal in its own term is not a reason');
+    expect(run.violations[0]?.text).toContain("A refusal in the leader's own term is no reason");
   });
 
   test('reports a silent election winner, unless it sees a newer term or crashes', () => {

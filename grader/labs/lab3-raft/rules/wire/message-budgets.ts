@@ -199,8 +199,8 @@ function unansweredRequestsRule(context: Context): RunWatcher {
       if (wait.repeated <= allowed) return;
       const text =
         `${server.id} has received no reply from ${to} for ${formatMs(at - wait.first.at)}. In ` +
-        `that time it resent ${wait.repeated} requests within ${Math.ceil(MIN_RETRY_GAP)} ms ` +
-        `of the previous copy. The limit is ${allowed}.`;
+        `that time, ${server.id} resent ${wait.repeated} requests within ` +
+        `${Math.ceil(MIN_RETRY_GAP)} ms of the previous copy. The limit is ${allowed}.`;
       context.report('few-messages', server.id, text, [
         cite(wait.first.event, `sends to ${to} and receives no replies from then on`),
         citeRequest(request),

@@ -56,12 +56,13 @@ function findOwnerProblem(after: Owners, groups: readonly GroupId[]): MapProblem
   return { rule: 'shards-have-owners', text };
 }
 
+const describeMoves = (before: Owners, after: Owners): string =>
+  `The owners change from ${formatOwners(before)} to ${formatOwners(after)}. ` +
+  `That moves ${countMoves(before, after)} shards`;
+
 function findExcessMoves(before: Owners, after: Owners, fewest: number): MapProblem | undefined {
-  const moves = countMoves(before, after);
-  if (moves <= fewest) return undefined;
-  const text =
-    `The owners change from ${formatOwners(before)} to ${formatOwners(after)}. ` +
-    `That moves ${moves} shards, but ${fewest} would be enough.`;
+  if (countMoves(before, after) <= fewest) return undefined;
+  const text = `${describeMoves(before, after)}, but ${fewest} would be enough.`;
   return { rule: 'few-moves', text };
 }
 
@@ -85,17 +86,22 @@ export function findBalanceProblem(
   return { rule: 'balanced', text };
 }
 
-/** Checks a new configuration. A change that adds or removes no groups is treated as a `move`. */
+const haveSameIds = (a: Config['groups'], b: Config['groups']): boolean =>
+  isDeepEqual(Object.keys(a).toSorted(), Object.keys(b).toSorted());
+
+/** Checks what must hold for a new configuration, whichever change was requested. */
 export function findConfigProblem(before: Config, after: Config): MapProblem | undefined {
   const groups = Object.keys(after.groups);
-  if (!isDeepEqual(Object.keys(before.groups).toSorted(), groups.toSorted()))
+  if (!haveSameIds(before.groups, after.groups))
     return findBalanceProblem(before.shards, after.shards, groups);
   // A `move` that also reassigns other shards isn't just inefficient: it makes a change that nobody
   // requested. Report it as `only-the-change`.
-  const excess = findExcessMoves(before.shards, after.shards, 1);
-  return (
-    findOwnerProblem(after.shards, groups) ?? (excess && { ...excess, rule: 'only-the-change' })
-  );
+  const problem = findOwnerProblem(after.shards, groups);
+  if (problem || countMoves(before.shards, after.shards) <= 1) return problem;
+  const text =
+    `${describeMoves(before.shards, after.shards)}, but at most one may move while the groups ` +
+    'stay the same.';
+  return { rule: 'only-the-change', text };
 }
 
 /** Returns the groups after a change, or undefined if the change has no effect. */
@@ -108,6 +114,20 @@ function groupsAfter({ shards, groups }: Config, change: Change): Config['groups
       : Object.fromEntries(Object.entries(groups).filter(([id]) => !change.leave.includes(id)));
   const count = Object.keys(next).length;
   return count === 0 || count === Object.keys(groups).length ? undefined : next;
+}
+
+/** Whether applying `change` to `before` results in the groups that `after` has. */
+export const leadsToGroups = (before: Config, change: Change, after: Config): boolean =>
+  haveSameIds(groupsAfter(before, change) ?? before.groups, after.groups);
+
+/** Says how a configuration's groups differ from the previous one's. */
+export function describeGroupChange(before: Config, after: Config): string {
+  const [old, now] = [before, after].map(
+    ({ groups }) => formatGroups(Object.keys(groups)) || 'none',
+  );
+  return haveSameIds(before.groups, after.groups)
+    ? `keeps the groups ${now}`
+    : `changes the groups from ${old} to ${now}`;
 }
 
 /** Checks that `after` is a valid result of applying `change` to `before`. */

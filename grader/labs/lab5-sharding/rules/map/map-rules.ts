@@ -8,12 +8,14 @@ import { formatChange } from '../../story/labels.ts';
 import { isConfig, isOwners, parseConfig, type ConfigWrite } from '../../story/map-tracker.ts';
 import { describeMalformedMap, describeMalformedText } from './malformed-map.ts';
 import {
+  describeGroupChange,
   findBalanceProblem,
   findChangeProblem,
   findConfigProblem,
   formatGroups,
   formatOwners,
   includesChange,
+  leadsToGroups,
   type MapProblem,
 } from './map-problems.ts';
 import type { RuleContext } from '../rule-texts.ts';
@@ -92,7 +94,7 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
         const said = `Configuration ${num} changes the map, but no call to change was pending.`;
         this.report('changes-on-request', writer.node, said, written);
       }
-      const problem = findConfigProblem(last, config) ?? this.#findOtherChange(last, config);
+      const problem = this.#findBadConfig(num, last, config) ?? this.#findOtherChange(last, config);
       return this.#reportProblem(problem, node, written);
     }
     const said =
@@ -100,6 +102,22 @@ class MapRules extends RulesWithFacts<Context, RunFacts> {
         ? `Configuration ${num} was written before configuration ${num - 1}.`
         : `Configuration ${num} was already in the directory, and a later write replaced it.`;
     this.report('written-once', node, said, written);
+  }
+
+  /** A write doesn't show which change it was for, so this says what changed and what was asked. */
+  #findBadConfig(num: number, last: Config, config: Config): MapProblem | undefined {
+    const problem = findConfigProblem(last, config);
+    if (!problem) return undefined;
+    const changes = [...this.facts.openChanges.values()].map(({ change }) => change);
+    const asked = changes.length > 0 ? changes.map(formatChange).join('; ') : 'none';
+    const question = changes.some((change) => leadsToGroups(last, change, config))
+      ? ''
+      : ' No pending change leads to those groups. Which configuration did your controller ' +
+        'start from, and which change did it apply?';
+    const text =
+      `Configuration ${num} ${describeGroupChange(last, config)} (pending changes: ${asked}). ` +
+      `${problem.text}${question}`;
+    return { ...problem, text };
   }
 
   /** A controller may write a configuration that changes nothing, for example as a marker. */

@@ -166,6 +166,35 @@ describe('only-the-change, in the directory', () => {
   });
 });
 
+describe('the report of a bad configuration in the directory', () => {
+  const write = (change: object, owners: string, groups?: string[]) => {
+    const run = new HandWrittenShardRun().writeFirst();
+    run.change('k1', change);
+    return run.write(createConfig(2, owners, groups)).violations[0];
+  };
+
+  test('says what changed and what was requested, when a move loses a group', () => {
+    const violation = write({ move: 6, to: 'g1' }, '11122211', ['g1', 'g2']);
+    expect(violation.rule).toBe('balanced');
+    expect(violation.text).toMatch(
+      /^Configuration 2 changes the groups from g1, g2, g3 to g1, g2 \(pending changes: move 6 to g1\)/,
+    );
+    expect(violation.text).toMatch(/No pending change leads to those groups\. Which .*\?$/);
+  });
+
+  test("keeps the rule's question about balancing if the groups are the requested ones", () => {
+    const violation = write({ leave: ['g3'] }, '11122211', ['g1', 'g2']);
+    expect(violation.text).toMatch(/\(pending changes: leave g3\)\. Group g1 has 5 shards[^?]*$/);
+  });
+
+  test("doesn't assume a move, when a leave keeps its group", () => {
+    const violation = write({ leave: ['g3'] }, '11122212', ['g1', 'g2', 'g3']);
+    expect(violation.rule).toBe('only-the-change');
+    expect(violation.text).toContain('keeps the groups g1, g2, g3 (pending changes: leave g3)');
+    expect(violation.text).not.toContain('would be enough');
+  });
+});
+
 describe('a directory with more clients than sessions', () => {
   /**
    * Builds a run in which k1 tries to write configuration 2 and receives `reply`. If the reply is

@@ -85,8 +85,8 @@ class EvictionRule extends RulesWithFacts<Context, RunFacts> {
     if (size >= MIN_KEPT_SESSIONS) return;
     const text =
       `${event.node} replied session-expired to client ${clientId}, but shard ${shard} has used ` +
-      `at most ${size} other sessions since that client registered. It must keep the last ` +
-      `${MIN_KEPT_SESSIONS}.`;
+      `at most ${size} other sessions since that client registered. A shard must keep the ` +
+      `last ${MIN_KEPT_SESSIONS}.`;
     this.report('keeps-recent-sessions', event.node, text, [
       cite(registered, `receives the registration of client ${clientId}`),
       cite(event, `replies session-expired to ${formatOperation(operation)}`),

@@ -59,7 +59,7 @@ export class SerialStore {
       };
     return {
       rule: 'tx/aborted-writes-nothing',
-      text: `${text} The value that it read comes from a transaction in which a cas failed.`,
+      text: `${text} The value that was read comes from a transaction in which a cas failed.`,
       events: [refused.evidence, evidence],
     };
   }
