@@ -5,6 +5,7 @@ import type { TaskRunner } from '../pool/host-pool.ts';
 import type { Program } from '../submission/submission.ts';
 import { selectReportCode } from '../evidence/code-excerpts.ts';
 import { findEvidenceLines } from '../evidence/evidence.ts';
+import { findLongWaits } from '../evidence/long-waits.ts';
 import { traceWholeRuns } from './trace-whole-runs.ts';
 import { recordExecution, type RecordingScope } from './record-execution.ts';
 import type { Recording } from '../../protocol/recording.ts';
@@ -19,8 +20,9 @@ export function withEvidence(
   if (!failure || !violation || !recording || violation.rule === ASSERTION) return graded;
   const evidenceLines = findEvidenceLines(recording, violation.proof);
   const code = selectReportCode(recording, violation);
+  const longWaits = findLongWaits(recording, violation);
   const { failedCalls } = recording;
-  return { ...graded, failure: { ...failure, evidenceLines, code, failedCalls } };
+  return { ...graded, failure: { ...failure, evidenceLines, code, failedCalls, longWaits } };
 }
 
 /**
