@@ -6,12 +6,22 @@ import {
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
 
 /** Shows progress as "A1 old  A2 ✓  A3 retry ← you are here", or lists the steps that regressed. */
-export function positionLines({ steps, next }: LabStatus, style: TerminalStyle): string[] {
+export function positionLines(
+  { steps, next }: LabStatus,
+  style: TerminalStyle,
+  everPassedSteps: readonly string[] = [],
+): string[] {
   if (!next) return [];
   const near = steps.filter(({ part }) => !part.independent || part === next.part);
   // If every step now fails, show the current step instead of listing them all as regressions.
   if (next.state === 'broken' && near.some(hasPassed))
-    return wrapText(describeBroken(near.filter(({ state }) => state === 'broken')), style.width);
+    return wrapText(
+      describeBroken(
+        near.filter(({ state }) => state === 'broken'),
+        everPassedSteps,
+      ),
+      style.width,
+    );
   const last = `${next.id} ${next.title} ← you are here`;
   const from = near.find(({ lastResult }) => lastResult)?.id ?? '';
   const passed = near
@@ -27,12 +37,15 @@ export function positionLines({ steps, next }: LabStatus, style: TerminalStyle):
  * Describes the steps that have regressed. It names only those that failed in this run, because
  * the others may have been fixed since they were last graded.
  */
-function describeBroken(broken: readonly StepStatus[]): string {
+function describeBroken(broken: readonly StepStatus[], everPassedSteps: readonly string[]): string {
   const graded = broken.filter(({ lastResult }) => lastResult === 'failure');
   const [first, ...others] = graded;
   if (!first) return '';
   const isOne = others.length === 0;
   const names = isOne ? `${first.id} (${first.title})` : graded.map(({ id }) => id).join(', ');
   const verb = isOne ? 'fails' : 'fail';
-  return `${names} passed earlier, but ${verb} now.`;
+  // After a reset to a worked answer, a step is done without having been graded.
+  const hasPassedOnce = graded.every(({ id }) => everPassedSteps.includes(id));
+  const past = hasPassedOnce ? 'passed' : `${isOne ? 'was' : 'were'} done`;
+  return `${names} ${past} earlier, but ${verb} now.`;
 }

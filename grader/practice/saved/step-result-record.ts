@@ -3,15 +3,15 @@ import type { Lab, Part } from '../../kit/manifest.ts';
 import type { LabHistory } from '../progress/lab-history.ts';
 import { NO_PASS } from '../progress/pass-history.ts';
 import { createLabRecord } from './lab-record.ts';
+import { readRecord } from './record-file.ts';
+
+const FILE = 'step-results.txt';
 
 /**
  * One line per change: `lab1 A1 passed HASH`, `lab1 B2 failed RULE`, `lab1 A2 neither`, or
  * `lab1 A2 -` if the step has no result of its own. A step's last line wins.
  */
-const RECORD = createLabRecord(
-  'step-results.txt',
-  /^(\S+) (\S+) (passed [\da-f]{16}|failed \S+|neither|-)\s*$/,
-);
+const RECORD = createLabRecord(FILE, /^(\S+) (\S+) (passed [\da-f]{16}|failed \S+|neither|-)\s*$/);
 const UNKNOWN = '-';
 
 type StepResults = Pick<LabHistory, 'stepPasses' | 'failing'>;
@@ -39,6 +39,13 @@ export function readStepResults(lab: Lab, history: PartHistory): StepResults {
     }
   return { stepPasses, failing };
 }
+
+/** Lists the steps that are known to have passed at some time. A worked answer's may not have. */
+export const readEverPassedSteps = (lab: Lab): string[] =>
+  readRecord(FILE).flatMap((line) => {
+    const [labId, step = '', kind] = line.split(' ');
+    return labId === lab.id && kind === 'passed' ? step : [];
+  });
 
 function formatResult(step: string, { record, stepPasses, failing }: LabHistory): string {
   if (stepPasses.has(step)) return `passed ${stepPasses.get(step)}`;

@@ -3,8 +3,8 @@
  */
 export const STEP_STYLES = {
   complete: { look: 'complete', words: ', complete' },
-  outdated: { look: 'complete old', words: ', passed, but not graded since your edit' },
-  broken: { look: 'broken', words: ', passed earlier but now fails' },
+  outdated: { look: 'complete old', words: ', done, but not graded since your edit' },
+  broken: { look: 'broken', words: ', done earlier but now fails' },
   edited: { look: 'edited', words: ', not graded since your edit' },
   failing: { look: 'broken', words: ', failed when it was last graded' },
   attempted: { look: 'edited', words: ', not graded since your edit' },

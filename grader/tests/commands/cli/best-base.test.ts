@@ -50,6 +50,6 @@ test("a step that fails only on another base isn't blamed on an edit", async () 
   await run('grade lab4a2', 0);
   write('a leader hint', 'a lost snapshot');
   const report = await run('grade lab4a2 --base solution', 1);
-  expect(report).toContain('has passed before, but perhaps on different earlier labs');
-  expect(report).not.toMatch(/passed earlier|your edits|last pass/);
+  expect(report).toContain('was done before, but perhaps on different earlier labs');
+  expect(report).not.toMatch(/(passed|done) earlier|your edits|last pass/);
 });

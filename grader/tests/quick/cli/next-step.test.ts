@@ -180,12 +180,12 @@ test("a failing challenge isn't shown as required work", () => {
 test('a regression sends the student back to the broken step only', () => {
   const steps = findLab('lab1').parts.flatMap((part) => part.steps.map(({ id }) => id));
   const record = new Map(steps.filter((id) => id < 'C').map((id) => [id, 'complete'] as const));
-  const [line, ...others] = nextStepLines(
-    { ...gradeWith(['pass', 'fail', 'fail']), record },
-    style,
-  );
+  const finished = { ...gradeWith(['pass', 'fail', 'fail']), record };
+  const [line, ...others] = nextStepLines({ ...finished, everPassedSteps: ['B1'] }, style);
   expect(line).toMatch(/^B1 \(.*\) passed earlier, but fails now\.$/);
   expect(others).toEqual([]);
+  // A worked answer completes its steps without grading them.
+  expect(nextStepLines(finished, style)[0]).toMatch(/^B1 \(.*\) was done earlier, but fails now/);
 });
 
 test("a previously broken step isn't called broken unless it was regraded", () => {
@@ -241,7 +241,7 @@ test('the next step is never a completed step or a challenge', () => {
 test('a lab is not complete while a step has passed only with earlier code', () => {
   const grade = gradePartAfter('D', (step) => step < 'E');
   expect(nextStepLines({ ...grade, outdatedSteps: ['C2'] }, style).slice(2)).toEqual([
-    "Every required step has passed, but some haven't been graded since your last edit.",
+    "Every required step is done, but some haven't been graded since your last edit.",
     'To finish the lab: npm run grade lab1',
   ]);
 });
