@@ -1,4 +1,4 @@
-import type { EventOf, Millis, TraceEvent } from '#harness';
+import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import type { Recording } from '../engine/protocol/recording.ts';
 
 /** The parts of a rule's description that the viewer shows. */
@@ -15,6 +15,15 @@ export type Parting = {
   readonly from: string;
   /** The index of the first event that differs. */
   readonly event: number;
+  /** The request that the other run sends at that point, if it sends one. */
+  readonly instead?: string | undefined;
+};
+
+/** Identifies a handler's execution. `event` describes its cause, and is undefined for a timer. */
+export type QuotedEvent = {
+  readonly node: NodeId;
+  readonly at: Millis;
+  readonly event: string | undefined;
 };
 
 /** A run's events and metadata. */
@@ -36,6 +45,8 @@ export type RecordedRun<Events = readonly TraceEvent[]> = {
   readonly partings?: readonly Parting[];
   /** A recording of the student's code. Omitted from pages meant for other people. */
   readonly recording?: Recording;
+  /** The events whose code the report of this run quotes, starting with the most relevant. */
+  readonly quoted?: readonly QuotedEvent[];
 };
 
 /** A page's data: the runs of one scenario. The first run is shown initially. */
@@ -51,6 +62,7 @@ export type RunDocument<Events = readonly TraceEvent[]> = {
 
 export const SHORTEST_RUN = 'Shrunk run';
 export const WHOLE_RUN = 'Whole run';
+export const REFERENCE_RUN = 'Reference';
 
 /** Whether a run has all of its events. Otherwise, no state can be derived from them. */
 export const isWhole = ({ events, eventCount, isExcerpt }: RecordedRun): boolean =>
@@ -78,6 +90,7 @@ export function toRecordedRun(
   name: string,
   { tail, eventCount, completeFrom, run: { digest, violation, isCut } }: TracedRun,
   recording?: Recording,
+  quoted?: readonly QuotedEvent[],
 ): RecordedRun {
   // A run that is too long to trace has only a sample of its events.
   const lacksViolation = violation && !tail.some(({ type }) => type === 'violation');
@@ -89,6 +102,7 @@ export function toRecordedRun(
     ...(completeFrom !== undefined && !lacksViolation && { completeFrom }),
     ...(isCut && { isStopped: true }),
     ...(recording && { recording }),
+    ...(recording && quoted && { quoted }),
   };
 }
 

@@ -2,6 +2,7 @@
 import { groupBy } from '../../util/group-by.ts';
 import type { CodeExcerpt } from '../../engine/parent/evidence/code-excerpts.ts';
 import type { ExecutedLine, FunctionRun } from '../../engine/parent/evidence/function-runs.ts';
+import type { QuotedEvent } from '../../viewer/run-document.ts';
 import { headingLines } from './excerpt-heading.ts';
 import { chosenLines, describeCaller, titleLines } from './function-lines.ts';
 import type { TerminalStyle } from './terminal-style.ts';
@@ -53,6 +54,12 @@ function listCandidates(excerpts: readonly CodeExcerpt[], isComplete: boolean): 
   const deciding = list(({ line }) => line.isDeciding);
   const rest = isComplete ? [...deciding, ...list(({ run }) => !run.isWrapper)] : [];
   return [...list(isCause), ...keepFirstOfPlace(deciding), ...rest];
+}
+
+/** Lists the excerpts' events in the order in which they get rows, for the viewer to start at. */
+export function listQuotedEvents(excerpts: readonly CodeExcerpt[] = []): QuotedEvent[] {
+  const quoted = new Set(listCandidates(excerpts, true).map(({ excerpt }) => excerpt));
+  return [...quoted].map(({ node, at, event }) => ({ node, at, event }));
 }
 
 /**

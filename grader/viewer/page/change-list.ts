@@ -39,13 +39,16 @@ export function createPath(node: string, path: string, follow: FollowVariable): 
   return element;
 }
 
-export const createChangingLines = (
+export function createChangingLines(
   recording: Recording | undefined,
   change: Change,
-): HTMLElement[] =>
-  (recording ? listChangingLines(recording, change) : []).map(({ place, source }) =>
-    html('span', { class: 'by', title: source }, `${place} `, html('code', {}, source)),
+): HTMLElement[] {
+  const lines = recording ? listChangingLines(recording, change) : [];
+  const share = lines.length > 1 ? ` (one of ${lines.length} lines)` : '';
+  return lines.map(({ place, source }) =>
+    html('span', { class: 'by', title: source }, `${place}${share} `, html('code', {}, source)),
   );
+}
 
 export function createChangeList(
   changes: readonly PlacedChange[],

@@ -4,6 +4,7 @@ import { describeCoverage } from '../../engine/protocol/memory.ts';
 import { describeMoment } from '../run/describe-row.ts';
 import type { Absence } from '../run/memory-history.ts';
 import { lastMoment, listMoments, mainMoment, nodeOfRow } from '../run/navigation.ts';
+import { isWakeUp } from '../run/place-states.ts';
 import type { ViewerState } from '../run/viewer-state.ts';
 import { createChangeList, type FollowVariable } from './change-list.ts';
 import { html, renderCode } from './dom.ts';
@@ -24,6 +25,16 @@ const NO_CHANGES: Partial<Record<TraceEvent['type'], string>> = {
   start: 'The variables below have their first values.',
   crash: 'The crash erases the node’s memory. Go back one event to see it.',
 };
+
+const MID_HANDLER_EVENTS: readonly TraceEvent['type'][] = [
+  'say',
+  'probe',
+  'send',
+  'save',
+  'return',
+];
+const AFTER_HANDLER = 'Values are from the end of the handler, not from this moment';
+const AFTER_EVENT = 'Values are from after this event';
 
 const createNote = (text: string): HTMLElement => html('p', { class: 'none' }, ...renderCode(text));
 
@@ -120,7 +131,10 @@ export class MemoryPanel {
     const changes = memory.listChanges(moments);
     const isRecorded = memory.isRecorded(lastMoment(run, row));
     const title = `At ${main.event.at.toFixed(3)} ms, ${describeMoment(main, this.#labels)}`;
-    const heading = html('h3', { title }, title);
+    // A handler can print or send several times, but memory is copied only when it has finished.
+    const isMidHandler = MID_HANDLER_EVENTS.includes(main.event.type) && !isWakeUp(main.event);
+    const moment = html('small', {}, isRecorded && isMidHandler ? AFTER_HANDLER : AFTER_EVENT);
+    const heading = html('h3', { title }, title, moment);
     const gap = isRecorded ? '' : createNote(this.#describeGap(main.event.at));
     if (restart) return [heading, createRestartTable(restart, this.#follow, this.#panels)];
 

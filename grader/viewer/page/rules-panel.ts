@@ -84,7 +84,7 @@ export class RulesPanel {
 
   #select({ checked }: RuleState): void {
     if (checked === NONE) return;
-    this.#viewerState.selectMoment(checked);
+    this.#viewerState.showMoment(checked);
     this.#onSelect();
   }
 }

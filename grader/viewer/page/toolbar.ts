@@ -112,7 +112,7 @@ export class Toolbar {
     this.#found.textContent = found ? describeMatches(found, row) : '';
     this.#showAll.hidden = !found?.hiddenCount;
     // Selecting a variable is a search too.
-    if (found && found.query !== this.#query) this.#input.value = found.query;
+    if (found?.query !== this.#query) this.#input.value = found?.query ?? '';
     this.#query = found?.query;
     for (const [i, one] of this.#runs.entries())
       one.setAttribute('aria-pressed', String(i === runIndex));

@@ -109,7 +109,7 @@ export class VariableHistory {
     const moment = viewerState.run.moments[change.moment];
     const event = moment ? describeMoment(moment, this.#labels) : '';
     const select = (): void => {
-      viewerState.selectMoment(change.moment);
+      viewerState.showMoment(change.moment);
       this.#onChange();
     };
     const item = button('', select, { title: `${change.path}\n${event}` });

@@ -1,4 +1,4 @@
-import { shorten, type Plain, type TraceEvent } from '#harness';
+import { isFields, shorten, type Plain, type TraceEvent } from '#harness';
 
 /** Collects the fields that express a decision: booleans such as `voteGranted`, and `status`. */
 function collectDecisions(value: Plain | undefined): string[] {
@@ -35,6 +35,14 @@ function outlineEvent(event: TraceEvent): string {
     default:
       return [type, node].join(' ');
   }
+}
+
+/** Names the request that an event sends, as in "c1 sends RegisterClient". */
+export function describeRequest(event: TraceEvent | undefined): string | undefined {
+  if (event?.type !== 'send' || !isFields(event.message)) return undefined;
+  const { kind, method } = event.message;
+  const isRequest = typeof method === 'string' && (kind === 'rpc' || kind === 'request');
+  return isRequest ? `${event.node} sends ${shorten(method)}` : undefined;
 }
 
 /** Printed output doesn't affect a run, so it is ignored. */

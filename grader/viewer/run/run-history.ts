@@ -2,7 +2,7 @@ import type { NodeId, TimelineLabels, TraceEvent } from '#harness';
 import { isShown } from '../../../labs/harness/timeline/describe.ts';
 import { annotateTrace, type TimelineEvent } from '../../../labs/harness/timeline/history.ts';
 import type { ColorKey, LabView } from '../lab-view.ts';
-import type { RecordedRun } from '../run-document.ts';
+import type { Parting, RecordedRun } from '../run-document.ts';
 import { linkEvents, NONE, type EventLinks } from './event-links.ts';
 import { findMessageKinds } from './message-kinds.ts';
 import { placeStates, type PlacedStates } from './place-states.ts';
@@ -28,7 +28,7 @@ export type RunHistory = {
   /** Each node's start events. */
   readonly starts: ReadonlyMap<NodeId, readonly number[]>;
   /** The points where other runs diverge from this one. */
-  readonly partings: readonly { readonly from: string; readonly moment: number }[];
+  readonly partings: readonly (Omit<Parting, 'event'> & { readonly moment: number })[];
 };
 
 /** Lists all nodes, including scripted peers, which send messages but have no start event. */
@@ -101,8 +101,8 @@ export function createRunHistory(run: RecordedRun, view: LabView): RunHistory {
     proof: findProof(moments),
     stateOf: alignStates(moments, placed),
     starts: findStarts(moments),
-    partings: partings.map(({ from, event }) => ({
-      from,
+    partings: partings.map(({ event, ...parting }) => ({
+      ...parting,
       moment: findMoment(moments, events[event]),
     })),
   };

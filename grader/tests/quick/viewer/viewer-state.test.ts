@@ -182,7 +182,7 @@ test("search finds each row's label, and the row that says where another run dif
     const { words } = describeRow(viewerState.run, row, countingView.labels);
     expect(search(viewerState, words, 1)).toContain(place);
   }
-  search(viewerState, 'Reference differs', 1);
+  search(viewerState, 'Reference diverges', 1);
   expect(viewerState.run.rows[viewerState.row - 1]).toMatchObject({ differs: 'Reference' });
 });
 

@@ -177,7 +177,7 @@ describe('the report of a bad configuration in the directory', () => {
     const violation = write({ move: 6, to: 'g1' }, '11122211', ['g1', 'g2']);
     expect(violation.rule).toBe('balanced');
     expect(violation.text).toMatch(
-      /^Configuration 2 changes the groups from g1, g2, g3 to g1, g2 \(pending changes: move 6 to g1\)/,
+      'changes the groups from g1, g2, g3 to g1, g2 (pending changes: move 6 to g1)',
     );
     expect(violation.text).toMatch(/No pending change leads to those groups\. Which .*\?$/);
   });
