@@ -6,22 +6,31 @@ import { countColumns } from './count-columns.ts';
 import { truncateLine } from './grade-lines.ts';
 import { appendPlace, type TerminalStyle } from './terminal-style.ts';
 
-const MIN_SOURCE_COLUMNS = 20;
+/** If whole paths would leave less room than this for the source, only file names are shown. */
+const MIN_SOURCE_COLUMNS = 24;
 
-function waitLine(wait: LongWait, style: TerminalStyle): string[] {
-  const { node, tasks, source } = wait;
-  const duration = formatMs(Math.floor(wait.duration));
-  const lead =
-    tasks === 1
-      ? `  ${node} has waited ${duration}`
-      : `  ${node} has waited ${duration} (oldest of ${tasks})`;
-  const findRoom = (file: string): number => style.width - countColumns(`  ${file}:${wait.line}`);
-  // The place matters more than the source, so a narrow terminal gets only the file's name.
-  const text = `${lead} at: ${source}`;
-  const hasRoom = findRoom(wait.file) >= lead.length + MIN_SOURCE_COLUMNS;
-  const file = hasRoom ? wait.file : toFileName(wait.file);
-  return appendPlace([truncateLine(text, findRoom(file))], { file, line: wait.line }, style);
+function describeWait({ node, tasks, duration }: LongWait): string {
+  const time = formatMs(Math.floor(duration));
+  return tasks === 1
+    ? `  Pending for ${time} on ${node}: `
+    : `  Pending for up to ${time} on ${node} (${tasks} tasks): `;
 }
 
-export const longWaitLines = (waits: readonly LongWait[], style: TerminalStyle): string[] =>
-  waits.flatMap((wait) => waitLine(wait, style));
+const countSourceColumns = (wait: LongWait, { width }: TerminalStyle): number =>
+  width - countColumns(`${describeWait(wait)}  ${wait.file}:${wait.line}`);
+
+/** If a line doesn't fit, leaves out what precedes its `await` first. */
+function fitSource(source: string, columns: number): string {
+  const start = countColumns(source) > columns ? source.indexOf('await') : 0;
+  return truncateLine(start > 0 ? `… ${source.slice(start)}` : source, Math.max(1, columns));
+}
+
+export function longWaitLines(waits: readonly LongWait[], style: TerminalStyle): string[] {
+  const hasRoom = waits.every((wait) => countSourceColumns(wait, style) >= MIN_SOURCE_COLUMNS);
+  return waits
+    .map((wait) => (hasRoom ? wait : { ...wait, file: toFileName(wait.file) }))
+    .flatMap((wait) => {
+      const source = fitSource(wait.source, countSourceColumns(wait, style));
+      return appendPlace([describeWait(wait) + source], wait, style);
+    });
+}

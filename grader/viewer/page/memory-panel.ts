@@ -33,7 +33,7 @@ const MID_HANDLER_EVENTS: readonly TraceEvent['type'][] = [
   'save',
   'return',
 ];
-const AFTER_HANDLER = 'Values are from the end of the handler, not from this moment';
+const AFTER_HANDLER = 'Values are from the end of the handler that caused this event';
 const AFTER_EVENT = 'Values are from after this event';
 
 const createNote = (text: string): HTMLElement => html('p', { class: 'none' }, ...renderCode(text));

@@ -215,3 +215,27 @@ test('a recheck includes an earlier step that failed last time', () => {
     expect(recheck).toEqual({ steps: ['A2'], scenarios: ['1a-no-reply'] });
   }
 });
+
+test.each([
+  ['on its own earlier labs', true, { studentLabs: [lab], base: undefined }],
+  ['on the reference', false, { studentLabs: [], base: undefined }],
+  ['with a fixed --base', false, { studentLabs: [lab], base: 'solution:lab3' }],
+])('a part that passed %s announces a rerun on the reference: %s', async (_, isRerun, facts) => {
+  const program = { studentLabs: facts.studentLabs };
+  const bundleOnReference = vi.fn(async () => undefined);
+  const submission = { forScenario: () => program, forPart: () => program, bundleOnReference };
+  const stop = new AbortController();
+  const run = async (_program, { seeds }) => {
+    if (seeds[0].number > 1) stop.abort(); // The extra seeds have begun.
+    return { kind: 'result', result: { passed: seeds.length } };
+  };
+  using _tests = vi.spyOn(tables, 'runTableTests').mockResolvedValue([]);
+  const onStart = vi.fn();
+  await takeSecondLook(
+    { parts: ['A'], onStart },
+    { suite, submission, runner: { jobs: 1, run } },
+    { target: { lab }, base: facts.base, signal: stop.signal },
+  );
+  expect(onStart.mock.calls).toEqual([[isRerun]]);
+  expect(bundleOnReference).toHaveBeenCalledTimes(Number(isRerun));
+});

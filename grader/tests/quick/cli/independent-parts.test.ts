@@ -133,5 +133,5 @@ test('progress suggests claimed steps first, then how to claim more', () => {
 test("outdated passes of one part aren't described as the whole lab", () => {
   const record = new Map(lab.parts[2].steps.map(({ id }) => [id, 'complete'] as const));
   const text = report({ ...gradeWith({}, 'C7'), record, outdatedSteps: ['C1'] });
-  expect(text).toContain('Every step of part C is done, but some haven');
+  expect(text).toContain('Every step of part C is written, but some haven');
 });

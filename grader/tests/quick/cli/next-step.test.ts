@@ -241,7 +241,7 @@ test('the next step is never a completed step or a challenge', () => {
 test('a lab is not complete while a step has passed only with earlier code', () => {
   const grade = gradePartAfter('D', (step) => step < 'E');
   expect(nextStepLines({ ...grade, outdatedSteps: ['C2'] }, style).slice(2)).toEqual([
-    "Every required step is done, but some haven't been graded since your last edit.",
+    "Every required step is written, but some haven't been graded since your last edit.",
     'To finish the lab: npm run grade lab1',
   ]);
 });

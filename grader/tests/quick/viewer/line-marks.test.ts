@@ -19,3 +19,17 @@ test("the editor opens at an effect's innermost stack frame within the graded la
   const findFirst = (lab: string) => listLineMarks(recording, row, lab)[0]?.file;
   expect(['lab3', 'lab4'].map(findFirst)).toEqual(FILES.slice(0, 2));
 });
+
+test("a variable's change isn't credited to one of several lines that wrote it", () => {
+  const functions = [{ name: 'f', file: FILES[0], first: 1, lines: ['v = null;', 'v = "n3";'] }];
+  const recording = { functions, sites: [], turns: [], waits: [] };
+  const leaf = (label: string) => ({ kind: 'leaf', label, children: new Map() });
+  const label = (...numbers: number[]): string[] => {
+    const lines = numbers.map((line) => ({ funcIndex: 0, line }));
+    const followed = [{ path: 'v', before: leaf('"n4"'), after: leaf('"n3"'), lines }];
+    const row = { turns: [], events: new Set(), waitingNodes: [], earlier: [], followed };
+    return listLineMarks(recording, row, 'lab3').map(({ values }) => values);
+  };
+  expect(label(2)).toEqual(['v: "n4" → "n3"']);
+  expect(label(1, 2)[0]).toBe('one of 2 lines that together changed v: "n4" → "n3"');
+});

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import { findParting } from '../../../viewer/run/parting.ts';
-import { RecordedTrace } from '../../support/viewer/recorded-run.ts';
+import { describeQuiet } from '../../../viewer/run/describe-row.ts';
+import { describeRequest, findParting } from '../../../viewer/run/parting.ts';
+import { ViewerState } from '../../../viewer/run/viewer-state.ts';
+import { countingView, RecordedTrace } from '../../support/viewer/recorded-run.ts';
 
 /** Records a RequestVote exchange. `memory` represents implementation-specific data. */
 function recordVote(voteGranted: boolean, memory: string): RecordedTrace {
@@ -27,4 +29,18 @@ test("different data and printed output don't count as divergence", () => {
 test('a shorter run diverges where it ends', () => {
   const [one, other] = [recordVote(true, 'a'), recordVote(true, 'a').crash('n1')];
   expect(findParting(one.events, other.events)).toEqual([7, 7]);
+});
+
+test("a divergence names the other run's request, and doesn't blame the student", () => {
+  const other = new RecordedTrace().start('c1');
+  other.send('c1', 'n1', { kind: 'rpc', method: 'RegisterClient', call: 1 });
+  const { events } = recordVote(true, 'a');
+  const partings = [{ from: 'Reference', event: 2, instead: describeRequest(other.events.at(-1)) }];
+  const shown = { name: '', events, eventCount: events.length, digest: '', partings };
+  const { run } = new ViewerState([shown], countingView);
+  const place = run.rows.findIndex((row) => 'differs' in row);
+  expect(describeQuiet(run, place)).toBe(
+    'Reference diverges, perhaps by design: c1 sends RegisterClient',
+  );
+  expect(describeRequest(events.at(-1)), 'a reply').toBeUndefined();
 });
