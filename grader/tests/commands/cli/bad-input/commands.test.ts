@@ -52,6 +52,7 @@ const LINES = [
   'grade 1b-slow-and-bsy',
   'grade lab1 --solution --entry x.ts',
   'grade --json',
+  'grade --entry own.zip --budget 1m',
   'grade --base solution',
   'grade lab1 --base solution',
   'grade lab1 --entry=',
