@@ -7,6 +7,7 @@ import { selectReportCode } from '../evidence/code-excerpts.ts';
 import { findEvidenceLines } from '../evidence/evidence.ts';
 import { findLongWaits } from '../evidence/long-waits.ts';
 import { traceWholeRuns } from './trace-whole-runs.ts';
+import { withUndefinedName } from './undefined-name.ts';
 import { recordExecution, type RecordingScope } from './record-execution.ts';
 import type { Recording } from '../../protocol/recording.ts';
 
@@ -52,7 +53,10 @@ export async function addEvidence(
     recordShrunk(),
     isOriginalShown ? recordExecution(runner, program, rerun, original.run, scope) : undefined,
   ]);
-  const result = withEvidence(graded, shrunkRun ? shrunkRecording : originalRecording);
+  const result = withEvidence(
+    withUndefinedName(graded, program.code),
+    shrunkRun ? shrunkRecording : originalRecording,
+  );
   if (scope === 'proof' || !result.failure) return result;
   const recordings = { shrunkRun: shrunkRecording, trace: originalRecording };
   return traceWholeRuns({ ...result, failure: { ...result.failure, recordings } }, program, runner);

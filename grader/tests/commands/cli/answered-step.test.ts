@@ -16,7 +16,8 @@ async function gradeWithBug(): Promise<string> {
 test('a step is said to have passed earlier only once it has been graded', async () => {
   await course.run(['reset', 'lab1a3', '--answer', '--yes']);
   await course.run(['grade', 'lab1a1']);
-  for (const _ of [1, 2]) expect(await gradeWithBug()).toMatch(/A2 \(.*\) was done earlier, but/);
+  expect(await gradeWithBug()).toMatch(/A2 \(.*\) was done earlier, but/);
   expect((await course.run(['grade', 'lab1a2'])).code).toBe(0);
-  for (const _ of [1, 2]) expect(await gradeWithBug()).toMatch(/A2 \(.*\) passed earlier, but/);
+  expect(await gradeWithBug()).toMatch(/A2 \(.*\) passed earlier, but/);
+  expect(await gradeWithBug(), 'after a failure too').toMatch(/A2 \(.*\) passed earlier, but/);
 });

@@ -222,20 +222,21 @@ test.each([
   ['with a fixed --base', false, { studentLabs: [lab], base: 'solution:lab3' }],
 ])('a part that passed %s announces a rerun on the reference: %s', async (_, isRerun, facts) => {
   const program = { studentLabs: facts.studentLabs };
-  const bundleOnReference = vi.fn(async () => undefined);
+  const bundleOnReference = vi.fn<() => Promise<undefined>>();
   const submission = { forScenario: () => program, forPart: () => program, bundleOnReference };
   const stop = new AbortController();
   const run = async (_program, { seeds }) => {
     if (seeds[0].number > 1) stop.abort(); // The extra seeds have begun.
     return { kind: 'result', result: { passed: seeds.length } };
   };
-  using _tests = vi.spyOn(tables, 'runTableTests').mockResolvedValue([]);
-  const onStart = vi.fn();
+  const tests = vi.spyOn(tables, 'runTableTests').mockResolvedValue([]);
+  const onStart = vi.fn<(isRerun: boolean) => void>();
   await takeSecondLook(
     { parts: ['A'], onStart },
     { suite, submission, runner: { jobs: 1, run } },
     { target: { lab }, base: facts.base, signal: stop.signal },
   );
+  tests.mockRestore();
   expect(onStart.mock.calls).toEqual([[isRerun]]);
   expect(bundleOnReference).toHaveBeenCalledTimes(Number(isRerun));
 });

@@ -25,7 +25,7 @@ function open(proof: [number, string][], quoted = []): number {
   return viewerState.run.moments[mainMoment(viewerState.run, viewerState.row)].event.at;
 }
 
-test("if the blamed node ran none of the student's code, a cited event that did is selected", () => {
+test('if the blamed node ran only provided code, another cited event is selected', () => {
   expect(
     open([
       [1, 'c'],

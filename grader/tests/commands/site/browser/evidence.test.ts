@@ -1,4 +1,4 @@
-/** Shows a student's Lab 3 that misses a wake-up, in the terminal, a saved page and the editor. */
+/** What the terminal, a saved page and the editor show of a Lab 3 that misses a wake-up. */
 import path from 'node:path';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { findLab } from '../../../../labs/run-scenario.ts';
@@ -13,6 +13,7 @@ const browser = await useBrowser();
 const course = new Course().useOneHost().skipTypeCheck();
 const site = createSharedFolder('stall-');
 const lab = findLab('lab3');
+if (typeof browser !== 'string') await writeEditorSite(site, [lab]);
 
 const FILE = 'labs/lab3-raft/raft-server.ts';
 const files = editSources(
@@ -61,20 +62,34 @@ test('the report names the await that never returned', () => {
   expect(report).toMatch(new RegExp(`Pending for \\d+ ms on n\\d: await .*server\\.ts:${line}\\n`));
 });
 
-test("the editor's report names it too, and links to it", async () => {
-  await writeEditorSite(site, [lab]);
+async function runInEditor(program: Record<string, string>) {
   const profile = await openProfile(browser);
-  await profile.addScript(`for (const [file, text] of ${JSON.stringify(Object.entries(files))})
+  await profile.addScript(`for (const [file, text] of ${JSON.stringify(Object.entries(program))})
     localStorage['partial-failure:file:' + file] ??= text;`);
   const editor = await profile.openTab(path.join(site, 'lab3-editor.html'));
   await editor.waitForSelector('.cm-content');
   await editor.locator('#scenario').evaluate((menu) => (menu.value = '3b-agreement'));
   await editor.click('#show-run');
+  return editor;
+}
+
+test("the editor's report names it too, and links to it", async () => {
+  const editor = await runInEditor(files);
   await waitForText(editor, '#report', 'Pending for');
   const row = editor.locator('#report .lines > div', { hasText: 'Pending for' }).first();
   expect(await row.textContent()).toMatch(/Pending for \d+ ms on n\d: await new Promise.*resolve/);
   expect(await row.locator('a, button').textContent()).toContain(`raft-server.ts:${line}`);
   expect(editor.errors).toEqual([]);
+});
+
+test("the editor calls a function that wasn't imported an undefined name", async () => {
+  const helpers = 'labs/lab3-raft/votes.ts';
+  const editor = await runInEditor({
+    ...editSources(files, "console.log('applied');", 'forgotten();'),
+    [helpers]: `${files[helpers]}export function forgotten(): void {}\n`,
+  });
+  await waitForText(editor, '#report', 'no-throw');
+  expect(await editor.textContent('#report')).toContain('The name forgotten is not defined');
 });
 
 test('the page starts at the code that the report quotes, with every function open', async () => {
