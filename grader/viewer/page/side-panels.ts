@@ -82,7 +82,8 @@ export class SidePanels {
       this.#buttons[i]?.setAttribute('aria-pressed', String(tab === shown));
     if (shown === 'memory') this.#memory.update();
 
-    const inputs = [run, row, found];
+    // A hidden panel can't scroll to a line, so it is drawn again when it appears.
+    const inputs = [run, row, found, shown === 'code'];
     if (inputs.every((input, i) => input === this.#codeInputs[i])) return;
     this.#codeInputs = inputs;
     const code = this.#viewerState.code;

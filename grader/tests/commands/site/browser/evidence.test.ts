@@ -124,6 +124,11 @@ test('a change that the filter hides is shown when it is selected', async () => 
   await change.click();
   expect(await change.getAttribute('aria-current')).toBe('true');
 
+  await page.click('.code-tab');
+  const written = await page.locator('.source.acted').first().boundingBox();
+  expect(written.y + written.height, 'the line that wrote it is in view').toBeLessThan(768);
+
+  await page.click('.memory-tab');
   await page.click('[aria-label="Stop following"]');
   expect(await page.inputValue('input[type=search]')).toBe('');
 });
