@@ -5,7 +5,9 @@ import type { TaskRunner } from '../pool/host-pool.ts';
 import type { Program } from '../submission/submission.ts';
 import { selectReportCode } from '../evidence/code-excerpts.ts';
 import { findEvidenceLines } from '../evidence/evidence.ts';
+import { findLongWaits } from '../evidence/long-waits.ts';
 import { traceWholeRuns } from './trace-whole-runs.ts';
+import { withUndefinedName } from './undefined-name.ts';
 import { recordExecution, type RecordingScope } from './record-execution.ts';
 import type { Recording } from '../../protocol/recording.ts';
 
@@ -19,8 +21,9 @@ export function withEvidence(
   if (!failure || !violation || !recording || violation.rule === ASSERTION) return graded;
   const evidenceLines = findEvidenceLines(recording, violation.proof);
   const code = selectReportCode(recording, violation);
+  const longWaits = findLongWaits(recording, violation);
   const { failedCalls } = recording;
-  return { ...graded, failure: { ...failure, evidenceLines, code, failedCalls } };
+  return { ...graded, failure: { ...failure, evidenceLines, code, failedCalls, longWaits } };
 }
 
 /**
@@ -50,7 +53,10 @@ export async function addEvidence(
     recordShrunk(),
     isOriginalShown ? recordExecution(runner, program, rerun, original.run, scope) : undefined,
   ]);
-  const result = withEvidence(graded, shrunkRun ? shrunkRecording : originalRecording);
+  const result = withEvidence(
+    withUndefinedName(graded, program.code),
+    shrunkRun ? shrunkRecording : originalRecording,
+  );
   if (scope === 'proof' || !result.failure) return result;
   const recordings = { shrunkRun: shrunkRecording, trace: originalRecording };
   return traceWholeRuns({ ...result, failure: { ...result.failure, recordings } }, program, runner);
