@@ -33,7 +33,7 @@ export const compareWithLastPass =
       const passed = findLastPass(step, versions, evidence)?.files;
       return passed?.size ? new CodeChanges(passed, evidence.files) : undefined;
     } catch {
-      // A huge literal can overflow a regular expression's stack, which mustn't cost the grade.
+      // Deeply nested code can overflow the stack, which mustn't cost the grade.
       return undefined;
     }
   };

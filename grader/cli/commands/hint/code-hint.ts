@@ -9,7 +9,7 @@ import { codeHintLines } from '../../../formats/text/code-hint-lines.ts';
 import { buildErrorLines } from '../../../formats/text/source-error-lines.ts';
 import { wrapText, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
 import { replaySavedFailure } from '../../terminal/replay-saved-failure.ts';
-import { compareWithVersions } from '../reset/passing-versions.ts';
+import { compareWithVersions } from './compare-with-versions.ts';
 import type { StepTopic } from './hint-topic.ts';
 
 /** Returns the hint's lines, or [] if no code ran. If the run can't be replayed, they say why. */

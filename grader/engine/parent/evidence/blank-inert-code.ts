@@ -1,73 +1,119 @@
-/**
- * Blanks out the code that can't affect a run: comments, prints and types. A workspace has no
- * TypeScript parser, so this matches the common forms. A mistake only changes a report's excerpt.
- */
-const COMMENT = /\/\/.*|\/\*[^]*?(?:\*\/|$)/;
-const STRING = /(['"])(?:\\.|(?!\1)[^\\\n])*\1|`(?:\\[^]|[^\\`])*`/;
-const COMMENT_OR_STRING = new RegExp(`${COMMENT.source}|${STRING.source}|\\\\.`, 'g');
+/** Blanks out the code that can't affect a run: comments, prints and types. */
+import { tsPlugin } from '@sveltejs/acorn-typescript';
+import { Parser, type AnyNode, type Comment } from 'acorn';
 
-/** Matches code whose brackets are balanced, and nested at most `depth` deep. */
-const balance = (depth: number): string =>
-  String.raw`(?:[^()[\]{}]${depth > 0 ? String.raw`|[([{]${balance(depth - 1)}[)\]}]` : ''})*`;
-const BALANCED = balance(4);
-const PARENTHESES = String.raw`\(${BALANCED}\)`;
-const NAME_OR_GROUP = String.raw`(?:[\w$.]+|[([{]${BALANCED}[)\]}])`;
+type Span = { readonly start: number; readonly end: number };
 
-const TYPE_ARGUMENTS = String.raw`<(?:[^<>()&=;]|<(?:[^<>()&=;]|<[^<>()&=;]*>)*>)*>`;
-const TYPE_PREFIX = String.raw`(?:(?:readonly|typeof|keyof)\s+|${PARENTHESES}\s*=>\s*)?`;
-const TYPE_TERM = String.raw`${TYPE_PREFIX}${NAME_OR_GROUP}(?:${TYPE_ARGUMENTS}|\[\w*\])*`;
-const TYPE = String.raw`\s*${TYPE_TERM}(?:\s*(?:\||&)\s*${TYPE_TERM})*`;
+/** A file's nodes, outermost first. They include TypeScript's, for which acorn has no types. */
+type ParsedFile = { readonly nodes: readonly AnyNode[]; readonly comments: readonly Span[] };
 
-const TYPE_SYNTAX = new RegExp(
-  [
-    String.raw`(?<=[\w$)\]])!(?!=)`,
-    String.raw`\s(?:as|satisfies)\s${TYPE}`,
-    String.raw`(?<=[\w$])${TYPE_ARGUMENTS}(?=\()`,
-    // The type of a variable, a parameter, and a function's result.
-    String.raw`:(?<=\b(?:const|let|var)\s+${NAME_OR_GROUP}\s*:)${TYPE}`,
-    String.raw`\??:(?<=\((?:${BALANCED},)?\s*${NAME_OR_GROUP}\??:)${TYPE}`,
-    String.raw`(?<=\)):${TYPE}(?=\s*(?:=>|\{))`,
-  ].join('|'),
-  'g',
-);
+const TypeScriptParser = Parser.extend(tsPlugin());
 
-const GUARD = String.raw`\bif\s*${PARENTHESES}\s*`;
-const BUILT_IN_PRINTS = [String.raw`console\.\w+`, String.raw`env\.trace`];
+const TYPES = new Set([
+  'TSTypeAnnotation',
+  'TSTypeParameterDeclaration',
+  'TSTypeParameterInstantiation',
+  'TSTypeAliasDeclaration',
+  'TSInterfaceDeclaration',
+]);
+const CASTS = new Set(['TSAsExpression', 'TSSatisfiesExpression', 'TSNonNullExpression']);
 
-/** Matches a call to one of these functions, along with an `if` that guards nothing else. */
-function matchPrint(names: readonly string[]): string {
-  const call = String.raw`(?<![\w$.#])(?:[\w#]+\.)*#?(?:${names.join('|')})${PARENTHESES}`;
-  return String.raw`(?:${GUARD}\{\s*${call};?\s*\}|(?:${GUARD})?${call})`;
+const isNode = (value: unknown): value is AnyNode =>
+  typeof (value as AnyNode | null)?.type === 'string';
+
+const listNodes = (node: AnyNode): AnyNode[] => [
+  node,
+  ...Object.values(node).flat().filter(isNode).flatMap(listNodes),
+];
+
+/** A file that doesn't parse, such as a draft that nothing imports, has nothing to blank. */
+function parseFile(text: string): ParsedFile {
+  const comments: Comment[] = [];
+  const options = { ecmaVersion: 'latest', sourceType: 'module', locations: true } as const;
+  try {
+    const tree = TypeScriptParser.parse(text, { ...options, onComment: comments });
+    return { nodes: listNodes(tree), comments };
+  } catch {
+    return { nodes: [], comments: [] };
+  }
 }
 
-const blank = (text: string): string => text.replaceAll(/./g, ' ');
+/** Returns the last name in an expression such as `this.env`. */
+function readName(node: AnyNode | null | undefined): string | undefined {
+  if (node?.type === 'MemberExpression') return node.computed ? undefined : readName(node.property);
+  return node?.type === 'Identifier' || node?.type === 'PrivateIdentifier' ? node.name : undefined;
+}
 
-/** Blanks comments and types, and turns strings into names. Every character keeps its position. */
-const outlineCode = (text: string): string =>
-  text
-    .replaceAll(COMMENT_OR_STRING, (match) =>
-      match.startsWith('/') ? blank(match) : match.replaceAll(/./g, '_'),
-    )
-    .replaceAll(TYPE_SYNTAX, blank);
+/**
+ * Whether code does nothing but print. That includes an `if` that guards nothing else.
+ * @param printers the names of the student's own functions for printing
+ */
+function isPrint(node: AnyNode, printers: ReadonlySet<string | undefined>): boolean {
+  if (node.type === 'ExpressionStatement') return isPrint(node.expression, printers);
+  if (node.type === 'IfStatement') return !node.alternate && isPrint(node.consequent, printers);
+  if (node.type === 'BlockStatement')
+    return node.body.length > 0 && node.body.every((statement) => isPrint(statement, printers));
+  if (node.type !== 'CallExpression') return false;
+  const name = readName(node.callee);
+  const owner = node.callee.type === 'MemberExpression' ? readName(node.callee.object) : undefined;
+  return owner === 'console' || (owner === 'env' && name === 'trace') || printers.has(name);
+}
 
-/** Lists the functions that do nothing but print, such as a student's `debug`. */
-function listPrintFunctions(outline: string, known: readonly string[]): string[] {
-  const print = matchPrint(known);
-  const preparation = String.raw`(?:(?:${GUARD}return|const (?:[^;()[\]{}]|${PARENTHESES})*);\s*)*`;
-  const head = String.raw`\b(?!(?:if|for|while|catch)\b)(\w+)\s*(?:=\s*)?${PARENTHESES}\s*`;
-  const body = String.raw`(?:=>\s*${print}|(?:=>\s*)?\{\s*${preparation}${print};?\s*\})`;
-  const found = [...outline.matchAll(new RegExp(head + body, 'g'))].map(([, name = '']) => name);
-  const added = found.filter((name) => !known.includes(name));
-  return added.length > 0 ? listPrintFunctions(outline, [...known, ...added]) : [...known];
+/** Whether a statement may precede the print in a function such as `debug`. */
+function isPreparation(node: AnyNode): boolean {
+  if (node.type === 'VariableDeclaration') return node.kind === 'const';
+  const guarded = node.type === 'IfStatement' && !node.alternate ? node.consequent : undefined;
+  const first = guarded?.type === 'BlockStatement' ? guarded.body[0] : guarded;
+  return first?.type === 'ReturnStatement' && !first.argument;
+}
+
+/** If a node defines a function or a method, returns its name and its statements. */
+function readFunction(node: AnyNode): { name: string; statements: AnyNode[] } | undefined {
+  const name = readName('key' in node ? node.key : 'id' in node ? node.id : undefined);
+  const func = node.type === 'VariableDeclarator' ? node.init : 'key' in node ? node.value : node;
+  if (name === undefined || !func || !('params' in func) || !func.body) return undefined;
+  return { name, statements: func.body.type === 'BlockStatement' ? func.body.body : [func.body] };
+}
+
+/** Finds the functions that do nothing but print, even if they do so through one another. */
+function findPrinters(nodes: readonly AnyNode[]): Set<string> {
+  const functions = nodes.flatMap((node) => readFunction(node) ?? []);
+  const printers = new Set<string>();
+  for (let known = -1; known < printers.size;) {
+    known = printers.size;
+    for (const { name, statements } of functions) {
+      const rest = statements.filter((statement) => !isPreparation(statement));
+      if (rest.length > 0 && rest.every((statement) => isPrint(statement, printers)))
+        printers.add(name);
+    }
+  }
+  return printers;
+}
+
+function listInertSpans(node: AnyNode, printers: ReadonlySet<string>): Span[] {
+  if (TYPES.has(node.type) || isPrint(node, printers)) return [node];
+  if (CASTS.has(node.type) && 'expression' in node && isNode(node.expression))
+    return [{ start: node.expression.end, end: node.end }];
+  // The `?` of an optional parameter.
+  const isOptional = node.type === 'Identifier' && 'optional' in node;
+  return isOptional ? [{ start: node.start + node.name.length, end: node.end }] : [];
+}
+
+function blankSpans(text: string, spans: readonly Span[]): string {
+  const characters = text.split('');
+  for (const { start, end } of spans)
+    for (let i = start; i < end; i++) if (text[i]?.trim()) characters[i] = ' ';
+  return characters.join('');
 }
 
 /** Returns a program's files in the same order, with every line in its place. */
 export function blankInertCode(texts: readonly string[]): string[] {
-  const outlines = texts.map(outlineCode);
-  const print = matchPrint(listPrintFunctions(outlines.join('\n'), BUILT_IN_PRINTS));
-  return outlines.map((outline, file) =>
-    outline
-      .replaceAll(new RegExp(print, 'g'), blank)
-      .replaceAll(/_+/g, (match, at: number) => texts[file]?.slice(at, at + match.length) ?? ''),
+  const files = texts.map(parseFile);
+  const printers = findPrinters(files.flatMap(({ nodes }) => nodes));
+  return files.map(({ nodes, comments }, i) =>
+    blankSpans(texts[i] ?? '', [
+      ...comments,
+      ...nodes.flatMap((node) => listInertSpans(node, printers)),
+    ]),
   );
 }

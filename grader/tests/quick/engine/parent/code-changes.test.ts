@@ -38,6 +38,8 @@ test.each([
   ['const last', 'this.env.trace(\n`term ${term}`,\n{ peer },\n);\nconst last'],
   ['const last', "if (term > 3) say('late');\nconst last"],
   ['at(-1)', 'at(-1)!'],
+  ['const last', "console.log(/[')]/.test(`${`(${term}`}`)); // isn't code\nconst last"],
+  ['const last', 'type Last = { term: Term };\nconst last'],
   ['log.at(-1)', '(log.at(-1) as unknown as Entry<string>[] | undefined)'],
   ['votes = new Map()', 'votes: Map<Id, { at: number }> = new Map<Id, Set<Id>>()'],
   ['term, { peer }, isNew)', "term: Term, { peer }: Args, isNew?: () => void): Promise<'a' | 1>"],
