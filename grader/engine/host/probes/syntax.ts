@@ -14,6 +14,23 @@ export function readKey(key: AnyNode): string | undefined {
   return key.type === 'Literal' ? String(key.value) : undefined;
 }
 
+/** The bundler writes `undefined` as `void 0`. */
+export const isUndefined = (node: AnyNode): boolean =>
+  (node.type === 'UnaryExpression' && node.operator === 'void') ||
+  (node.type === 'Identifier' && node.name === 'undefined');
+
+/** Returns the text of a field of `this`, such as `this.log`, if the node is one. */
+export function readOwnField(node: AnyNode): string | undefined {
+  const isOwn = node.type === 'MemberExpression' && node.object.type === 'ThisExpression';
+  return isOwn && !node.computed ? `this.${readKey(node)}` : undefined;
+}
+
+/** Removes the numeric suffix that the bundler adds when two files declare the same name. */
+export const toSourceName = (name: string, lines: readonly string[]): string =>
+  /\d$/.test(name) && !lines.some((line) => line.includes(name))
+    ? name.replace(/(?<=[^\d ])\d+$/, '')
+    : name;
+
 export function listBoundNames(pattern: AnyNode | null): string[] {
   if (pattern?.type === 'Identifier') return [pattern.name];
   if (pattern?.type === 'AssignmentPattern') return listBoundNames(pattern.left);
@@ -30,3 +47,13 @@ export function isRepeatedPart(node: AnyNode, child: AnyNode | undefined): boole
   if (node.type === 'ForOfStatement' || node.type === 'ForInStatement') return child === node.body;
   return node.type === 'WhileStatement' || node.type === 'DoWhileStatement' || isFunction(node);
 }
+
+const SEARCHES = new Set(['every', 'some', 'find', 'findIndex', 'findLast', 'findLastIndex']);
+
+/** Returns the innermost callback on `path` whose last call decides a search, such as `every`. */
+export const findSearchCallback = (path: Path): AnyNode | undefined =>
+  path.findLast((node, i) => {
+    const call = path[i - 1];
+    const method = call?.type === 'CallExpression' ? readKey(call.callee) : undefined;
+    return isFunction(node) && SEARCHES.has(method ?? '');
+  });

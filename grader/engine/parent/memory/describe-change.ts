@@ -2,6 +2,7 @@ import type { Recording } from '../../protocol/recording.ts';
 import type { Value } from '../../protocol/value-table.ts';
 import { toFileName } from '../evidence/turn-listing.ts';
 import type { Change } from './list-changes.ts';
+import { DISK } from './list-variables.ts';
 import { isUnknown } from './pair-children.ts';
 import { clipMiddle, previewCopy } from './preview-copy.ts';
 
@@ -30,8 +31,12 @@ export const isDecrease = ({ before, after }: Change): boolean =>
 /** Formats the old and the new value, as in "3 → 5". */
 export function describeValues(change: Change): string {
   const { before, after } = change;
-  if (!after) return `removed${before ? `, was ${previewCopy(before, ROOM)}` : ''}`;
-  if (!before || isUnknown(before)) return `${before ? 'now' : 'new,'} ${previewCopy(after)}`;
+  // A save's event doesn't say whether it deleted a cell, or set it to null.
+  const isCell = change.ownerPath === DISK;
+  const removal = isCell ? 'null or deleted' : 'removed';
+  if (!after) return before ? `${removal}, was ${previewCopy(before, ROOM)}` : removal;
+  if (!before || isUnknown(before))
+    return `${before || isCell ? 'now' : 'new,'} ${previewCopy(after)}`;
   const [old, text] = previewBoth(before, after);
   if (old === text) return `changed inside ${text}`;
   return `${old} → ${text}${isDecrease(change) ? ' (decreased)' : ''}`;

@@ -160,7 +160,7 @@ test('a search for a name steps through its changes, in memory and on disk', asy
 
   viewerState.followVariable('n1 disk.kept');
   expect(listFound(viewerState).map((text) => text.replace(/\S+ /, ''))).toEqual([
-    'disk.kept: new, 1',
+    'disk.kept: now 1',
     'disk.kept: 1 → 2',
     'disk.kept: 2 → 3',
   ]);
