@@ -1,6 +1,6 @@
 /**
  * Compares what a report says with the replay of its saved failure. It reads the report's wording
- * on purpose, and shares no code with the functions that describe faults and choose excerpts.
+ * on purpose, and shares no code with the functions that describe faults.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { listShownCases, shownRun } from '../../../engine/parent/score/shown-run.ts';
@@ -102,46 +102,6 @@ function checkFaults(faults, events) {
   });
 }
 
-/** Whether some call in the turn had these arguments and these values. */
-function isOneCall({ funcIndex, parameters, lines }, { visits }, { sites }) {
-  const own = visits.filter(({ site }) => sites[site].funcIndex === funcIndex);
-  return [...new Set(own.map(({ call }) => call))].some((id) => {
-    const ofCall = own.filter(({ call }) => call === id).map((one) => [sites[one.site], one]);
-    const hasArgument = (text) =>
-      ofCall.some(
-        ([{ kind, label }, { values }]) =>
-          kind === 'parameter' && text === `${label} = ${values[0]}`,
-      );
-    // No data may be left once the call's own labels and values are removed.
-    const hasValues = ({ line, values: shown }) => {
-      const recorded = ofCall
-        .filter(([site]) => site.line === line)
-        .flatMap(([{ label = '' }, { values, iterations = [] }]) => [
-          label,
-          ...values,
-          ...iterations,
-        ])
-        .filter(Boolean)
-        .toSorted((a, b) => b.length - a.length);
-      const rest = recorded.reduce(
-        (text, value) => text.replaceAll(value, ''),
-        shown.replace(/ \(one of \d+ tests\)$/, ''),
-      );
-      return !/\d|true|false|"/.test(rest);
-    };
-    return parameters.every(hasArgument) && lines.every(hasValues);
-  });
-}
-
-function checkExcerpts(excerpts, recording) {
-  return excerpts.flatMap(({ node, at, runs }) => {
-    const turns = recording.turns.filter((turn) => turn.node === node && turn.at === at);
-    return runs
-      .filter((run) => !turns.some((turn) => isOneCall(run, turn, recording)))
-      .map(({ name }) => `the excerpt of ${name} at ${at} ms mixes calls`);
-  });
-}
-
 function checkCases(graded, replayed) {
   const cases = [graded, replayed].flatMap(listShownCases);
   const isShrunk = graded.shrunkRun.runs > 0;
@@ -149,11 +109,10 @@ function checkCases(graded, replayed) {
 }
 
 /**
- * @param graded the `failure` of a grade, with its shrunk run and its excerpts
+ * @param graded the `failure` of a grade, with its shrunk run
  * @param replayed the `failure` of the replay, whose trace has every event
- * @param recording the recording that the excerpts came from
  */
-export function findFalseStatements(graded, replayed, recording, labels) {
+export function findFalseStatements(graded, replayed, labels) {
   const { violation } = shownRun(graded);
   const { tail: events, eventCount } = replayed.trace;
   const [said, repeated] = [graded, replayed].map((one) => faultLines(one, labels, STYLE).join());
@@ -163,7 +122,6 @@ export function findFalseStatements(graded, replayed, recording, labels) {
       : ['the replay has another violation']),
     ...(said === repeated ? [] : [`grade says "${said}", but replay says "${repeated}"`]),
     ...checkCases(graded, replayed),
-    ...(recording ? checkExcerpts(graded.code, recording) : []),
   ];
   if (events.length < eventCount) return differences;
   const { scriptFaults, faults } = graded.shrunkRun;

@@ -1,0 +1,40 @@
+/** Checks a report as it was printed, after its lines were chosen, cut and wrapped. */
+import type { Millis } from '#harness';
+import type { RunLog } from '../log/run-logger.ts';
+import type { PrintedEvent, PrintedRow } from '../read-printed.ts';
+import { checkCall } from './check-call.ts';
+import { formatPlace, isAmong } from './check-places.ts';
+import { chooseTruest, type Claim } from './claim.ts';
+
+export const isSameTime = (a: Millis, b: Millis): boolean => Math.abs(a - b) < 0.0006;
+
+/** All the calls below a heading must be from one event of the node that it names. */
+export function checkPrintedEvent({ at, heading, calls }: PrintedEvent, log: RunLog): Claim[] {
+  const words = heading.split(/[\s(),:]+/);
+  const readings = log.turns
+    .filter((turn) => isSameTime(turn.at, at) && words.includes(turn.node))
+    .map((turn) => calls.flatMap((call) => checkCall(call, [turn], log)));
+  const claims = chooseTruest(readings);
+  return [
+    { kind: 'heading', text: heading, fault: !claims && 'no code ran' },
+    ...(claims ?? []),
+  ].map((claim) => ({ ...claim, kind: `printed ${claim.kind}` }));
+}
+
+export function checkPrintedRow(row: PrintedRow, { turns, effects }: RunLog): Claim {
+  const { at, node, verb } = row;
+  const isThen = (when: { at: Millis; node: string }): boolean =>
+    when.node === node && isSameTime(when.at, at);
+  const causes = [...effects.values()]
+    .flat()
+    .filter(isThen)
+    .flatMap((effect) => effect.causes);
+  const entries = turns
+    .filter(isThen)
+    .flatMap(({ steps }) => steps.filter(({ frame }) => frame.func))
+    .some(({ part }) => part.file === row.file && Math.abs(part.line - row.line) <= 1);
+  const isRight =
+    (verb !== 'handled' && isAmong(row, causes)) || ((verb ?? 'handled') === 'handled' && entries);
+  const text = `${at} ${node} ${verb ?? ''} at ${formatPlace(row)}`;
+  return { kind: 'printed place', text, fault: !isRight && 'wrong line' };
+}
