@@ -63,12 +63,15 @@ const isKindOrAbsence = (node: AnyNode): boolean =>
 const comparesValues = ({ operator, left, right }: BinaryExpression): boolean =>
   isComparison(operator) && !isKindOrAbsence(left) && !isKindOrAbsence(right);
 
-/** Whether a call has only plain arguments, and is all that its statement or function does. */
+/** Whether a call has only plain arguments, and is all that its block or function does. */
 function isForwarding(call: CallExpression, path: Path): boolean {
-  const user = path.findLast((node) => node !== call && node.type !== 'AwaitExpression');
-  const isWhole =
-    user !== undefined &&
-    (user.type === 'ExpressionStatement' || user.type === 'ReturnStatement' || isFunction(user));
+  const [outer, user] = path
+    .filter((node) => node !== call && node.type !== 'AwaitExpression')
+    .slice(-2);
+  if (!outer || !user) return false;
+  const isStatement = user.type === 'ExpressionStatement' || user.type === 'ReturnStatement';
+  const isAlone = outer.type === 'BlockStatement' && outer.body.length === 1;
+  const isWhole = isFunction(user) || (isStatement && isAlone);
   return isWhole && call.arguments.every(({ type }) => type === 'Identifier' || type === 'Literal');
 }
 

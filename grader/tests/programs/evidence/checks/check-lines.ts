@@ -1,8 +1,14 @@
 /** Checks which lines of a call are said to have run, or to have been skipped. */
 import { isLogged } from '../log/add-logging.ts';
 import type { Frame, Step } from '../log/frame.ts';
-import { coversLine, isFunction, isStatement, listAncestors, listParts } from '../log/parts.ts';
-import type { Part } from '../log/parts.ts';
+import {
+  coversLine,
+  isFunction,
+  isStatement,
+  listAncestors,
+  listParts,
+  type Part,
+} from '../log/parts.ts';
 import type { Claim } from './claim.ts';
 import type { ShownCall, ShownLine } from './shown-call.ts';
 
@@ -33,9 +39,10 @@ function findPartOnLine({ func }: LoggedCall, line: number): Part | undefined {
 /** Whether the call went on, or ended, while the statement around a part was half evaluated. */
 function isCutShort({ frame, steps }: LoggedCall, part: Part): boolean {
   const statement = [part, ...listAncestors(part)].find(isStatement);
-  const last = steps.findLast((step) => step.frame === frame && step.open[0] === statement);
+  const own = steps.filter((step) => step.frame === frame);
+  const last = own.findLast(({ open }) => open[0] === statement);
   const unfinished = last?.open.slice(1) ?? [];
-  const isWaiting = unfinished.at(-1)?.node.type === 'AwaitExpression' && last === steps.at(-1);
+  const isWaiting = unfinished.at(-1)?.node.type === 'AwaitExpression' && last === own.at(-1);
   return unfinished.length > 0 && !isWaiting;
 }
 
