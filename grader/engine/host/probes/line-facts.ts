@@ -32,6 +32,14 @@ const COMPUTING_METHODS = new Set([
   'with',
 ]);
 
+/** Whether an expression is a call, or uses one's result, as in `load() ?? initial`. */
+function beginsWithCall(node: AnyNode): boolean {
+  if (node.type === 'MemberExpression') return beginsWithCall(node.object);
+  return node.type === 'LogicalExpression'
+    ? beginsWithCall(node.left)
+    : node.type === 'CallExpression';
+}
+
 /** Whether an operation does arithmetic, fills in a template, or searches a collection. */
 function isComputation(node: AnyNode): boolean {
   switch (node.type) {
@@ -48,7 +56,7 @@ function isComputation(node: AnyNode): boolean {
       return (
         (node.callee.type === 'MemberExpression' &&
           COMPUTING_METHODS.has(readKey(node.callee) ?? '')) ||
-        node.arguments.some(({ type }) => type === 'CallExpression')
+        node.arguments.some(beginsWithCall)
       );
     default:
       return node.type === 'UpdateExpression';
