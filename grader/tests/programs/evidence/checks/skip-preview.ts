@@ -1,4 +1,4 @@
-/** Reads a printed value, such as `{term: 3, log: [7 items]}`, and compares it with the real one. */
+/** Reads a printed value, such as `{log: [7 items]}`, and compares it with the real one. */
 import type { Snapshot } from '../log/snapshot.ts';
 
 type Collection = Extract<Snapshot, { size: number }>;
