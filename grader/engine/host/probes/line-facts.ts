@@ -104,13 +104,15 @@ export class LineFactsReader {
     return this.#sourceMap.findStart(node.type === 'MemberExpression' ? node.property : node)?.line;
   }
 
-  /** Lists the lines of an `else`, a `finally` or a template's text, where no node may begin. */
+  /** Lists the lines of a template's text, or of a keyword such as `else`, where no node begins. */
   #listInnerLines(node: AnyNode): number[] {
     const map = this.#sourceMap;
     const listBetween = (from = 0, to = 0): number[] =>
       Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i);
     if (node.type === 'IfStatement' && node.alternate)
       return listBetween(map.findEnd(node.consequent)?.line, map.findStart(node.alternate)?.line);
+    if (node.type === 'DoWhileStatement')
+      return listBetween(map.findEnd(node.body)?.line, map.findStart(node.test)?.line);
     if (node.type === 'TryStatement' && node.finalizer) {
       const before = node.handler ?? node.block;
       return listBetween(map.findEnd(before)?.line, map.findStart(node.finalizer)?.line);
