@@ -63,7 +63,8 @@ const listKeys = (rows: readonly Row[]): string[] =>
 
 /**
  * Adds a grade to the stored history. While it ran, the student may have edited the code, or graded
- * it in another tab. Of two results, the one for the current code wins, and otherwise the stored one.
+ * it in another tab. Of two results, the one for the current code wins. If neither is for that
+ * code, the stored one stays.
  */
 export function addGrade(
   stored: GradeHistory,

@@ -4,7 +4,6 @@ import type { FaultCount } from '../../engine/run/fault-count.ts';
 import type { MeasuredCost } from '../../kit/costs.ts';
 import type { SafeStorage } from './safe-storage.ts';
 import { countLatestPoints, type LabHistory } from '../../practice/progress/lab-history.ts';
-import { NO_PASS } from '../../practice/progress/pass-history.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
 
 /** A scenario's most recent passing result. */
@@ -85,12 +84,6 @@ export const writeHistory = (
   { id }: { id: string },
   history: GradeHistory,
 ): void => storage.set(`history:${id}`, JSON.stringify({ ...history, time: Date.now() }));
-
-/** Lists the steps that have yet to be graded again since the lab's files were replaced. */
-export const listWithdrawnSteps = ({ steps, failureStamps = {} }: GradeHistory): string[] =>
-  Object.keys(failureStamps)
-    .filter((step) => failureStamps[step] === NO_PASS && steps[step] !== 'complete')
-    .toSorted();
 
 const toMap = <T>(record: Readonly<Record<string, T>> = {}): Map<string, T> =>
   new Map(Object.entries(record));

@@ -177,7 +177,7 @@ async function gradeAfresh(files: Record<string, string>) {
 const readHistory = (tab: Tab) =>
   tab.evaluate(`JSON.parse(localStorage['partial-failure:history:lab1'] ?? '{"verdicts":{}}')`);
 
-test('after every route and interruption, the steps and points are those of a fresh grade', async () => {
+test('after every route and interruption, the standing is that of a fresh grade', async () => {
   const tab = await passA1();
   const dice = createDice('routes');
   const interruptions = dice.shuffled(Object.keys(INTERRUPTIONS));
@@ -288,7 +288,7 @@ async function undoWithHeldGrade() {
   return { tab, earned };
 }
 
-test("a failing grade that interrupts a regrade keeps its report, and the steps' points", async () => {
+test('a failing grade that interrupts a regrade keeps its report, and all points', async () => {
   const { tab, earned } = await undoWithHeldGrade();
   await tab.click('#grade-step');
   await tab.evaluate('release()');

@@ -6,7 +6,7 @@ import { readDiagnostics } from '../../../../tools/check/read-diagnostics.ts';
 import { readTree } from '../../../../tools/check/tree.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
 
-test("finds a test's missing names, modules, exports and overrides, but no other errors", async () => {
+test("finds a test's missing names, modules, exports and overrides, and nothing else", async () => {
   const root = createTestFolder('missing-');
   const files = {
     'tsconfig.json': '{ "compilerOptions": { "types": [], "lib": ["es2023"] } }',
