@@ -69,6 +69,10 @@ export class HandWrittenRaftRun extends HandWrittenRpcRun {
     return this.#findBrokenRules(({ onRequest = false }) => onRequest);
   }
 
+  get brokenMembershipRules(): readonly string[] {
+    return this.#findBrokenRules(({ from }) => from === 'E4');
+  }
+
   get brokenTimerRules(): readonly string[] {
     return this.#findBrokenRules(({ id }) => TIMER_RULES.has(id));
   }

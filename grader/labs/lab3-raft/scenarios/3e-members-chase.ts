@@ -5,7 +5,6 @@ import {
   chaseCluster,
   defineScenario,
   drawSnapshotOptions,
-  RULES_OF_FIXED_CLUSTERS,
   RULES_OF_MEMBERSHIP,
   RULES_OF_PRE_VOTES,
   startChanges,
@@ -32,7 +31,7 @@ export default defineScenario({
     'read-ends',
   ],
   // Leaders may remove themselves, and messages from removed servers may be ignored.
-  ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
+  ignoredRules: ['steady-leader'],
   cases: CHASE_CASES,
   witnesses: {
     leaders: 'leaders were elected in two different terms',

@@ -3,7 +3,6 @@ import {
   defineScenario,
   reachAgreement,
   requestChange,
-  RULES_OF_FIXED_CLUSTERS,
   RULES_OF_MEMBERSHIP,
   pickMinority,
   varyNetwork,
@@ -20,7 +19,7 @@ export default defineScenario({
   seeds: 5,
   extraRules: RULES_OF_MEMBERSHIP,
   // The remaining servers are expected to elect a new leader.
-  ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
+  ignoredRules: ['steady-leader'],
   options: { leaderWithin: 15_000 },
   finalCheck: { skip: 'it allows fewer elections than the contract does on a slow network' },
   witnesses: { shrunk: 'the cluster had seven members, restarted, and then had two' },

@@ -5,7 +5,6 @@ import {
   changeServersTo,
   defineScenario,
   requestChange,
-  RULES_OF_FIXED_CLUSTERS,
   RULES_OF_MEMBERSHIP,
   RULES_OF_PRE_VOTES,
   waitForApply,
@@ -40,7 +39,7 @@ export default defineScenario({
   shape: 'swarm',
   extraRules: [...RULES_OF_MEMBERSHIP, ...RULES_OF_PRE_VOTES],
   // Leaders may remove themselves, and messages from removed servers may be ignored.
-  ignoredRules: [...RULES_OF_FIXED_CLUSTERS, 'steady-leader'],
+  ignoredRules: ['steady-leader'],
   witnesses: {
     again: 'a change was accepted after a second leader had been elected',
     left: 'a leader was removed from the configuration',

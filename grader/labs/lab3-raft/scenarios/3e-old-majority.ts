@@ -3,7 +3,6 @@ import {
   changeServersTo,
   defineScenario,
   readFrom,
-  RULES_OF_FIXED_CLUSTERS,
   waitForApply,
 } from '#kit/lab3';
 
@@ -15,7 +14,6 @@ export default defineScenario({
   cites: 'Ongaro, dissertation §4.1, §6.4',
   shape: 'story',
   extraRules: ['read-is-fresh', 'read-is-confirmed', 'read-ends'],
-  ignoredRules: RULES_OF_FIXED_CLUSTERS,
   witnesses: {
     moved:
       'a leader that could reach only one of four followers received a read after the ' +

@@ -2,7 +2,6 @@ import {
   CHANGES_TIMEOUT,
   changeServersTo,
   defineScenario,
-  RULES_OF_FIXED_CLUSTERS,
   RULES_OF_MEMBERSHIP,
   waitForApply,
 } from '#kit/lab3';
@@ -16,7 +15,6 @@ export default defineScenario({
   shape: 'story',
   seeds: 4,
   extraRules: RULES_OF_MEMBERSHIP,
-  ignoredRules: RULES_OF_FIXED_CLUSTERS,
   witnesses: {
     led: 'a new member was elected with the vote of a server that had missed both changes',
   },

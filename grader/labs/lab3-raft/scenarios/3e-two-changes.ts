@@ -2,7 +2,6 @@ import {
   APPLY_TIMEOUT,
   defineScenario,
   requestChange,
-  RULES_OF_FIXED_CLUSTERS,
   waitForApply,
   withholdNoOp,
 } from '#kit/lab3';
@@ -14,8 +13,7 @@ export default defineScenario({
   note: '16-membership#single-server-changes',
   cites: 'Ongaro, message to raft-dev of 10 July 2015',
   shape: 'story',
-  extraRules: ['one-change-at-a-time', 'own-term-first', 'counts-by-newest'],
-  ignoredRules: RULES_OF_FIXED_CLUSTERS,
+  extraRules: ['one-change-at-a-time', 'own-term-first'],
   witnesses: {
     asked: 'two leaders were asked to make different changes to the same configuration',
     back:

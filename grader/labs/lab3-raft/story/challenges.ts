@@ -13,20 +13,6 @@ export function transferLeadership({ world }: RaftStory, from: NodeId, to: NodeI
   void world.invoke(from, 'transferLeadership' satisfies keyof Application, to);
 }
 
-/**
- * Rules that assume a fixed set of servers when counting majorities. Scenarios that change the
- * membership ignore these and use the membership rules instead.
- */
-export const RULES_OF_FIXED_CLUSTERS: readonly string[] = [
-  'leader-votes',
-  'commit-majority',
-  'commit-own-term',
-  'commit-self-durable',
-  'commit-min',
-  'apply-committed',
-  'makes-progress',
-];
-
 export const RULES_OF_PRE_VOTES: readonly string[] = [
   'pre-vote-first',
   'pre-vote-up-to-date',
@@ -37,7 +23,6 @@ export const RULES_OF_PRE_VOTES: readonly string[] = [
 export const RULES_OF_MEMBERSHIP: readonly string[] = [
   'one-change-at-a-time',
   'own-term-first',
-  'counts-by-newest',
   'leaves-when-removed',
   'snapshot-servers',
   'accepts-permitted-change',

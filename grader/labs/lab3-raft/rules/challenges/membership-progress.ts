@@ -53,11 +53,15 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     return this.#configurations.newestConfigurationInLog(this.facts.members ?? [], view);
   }
 
-  /** Whether the run has been calm from `since` on, and no running server knows a newer term. */
-  #isQuiet(since: Millis, term: Term): boolean {
-    const { calmSince, hasCutLinks, nodes } = this.facts.world;
+  /**
+   * Whether the run has been calm from `since` on, and neither the leader nor a running member
+   * knows a newer term. A removed server's term doesn't count, since the others may ignore it.
+   */
+  #isQuiet(leader: ServerState, since: Millis, term: Term): boolean {
+    const { calmSince, hasCutLinks } = this.facts.world;
     if (calmSince === undefined || calmSince > since || hasCutLinks) return false;
-    return [...nodes.values()].every((one) => !one.isUp || one.knownTerm <= term);
+    const members = this.#newest(leader).servers.map((id) => this.facts.server(id));
+    return [leader, ...members].every((one) => !one.isUp || one.knownTerm <= term);
   }
 
   // ---- members-keep-up ----
@@ -66,12 +70,12 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     const { server, at, command, proposed } = accepted;
     const { life } = server;
     const { servers } = isConfiguration(command) ? command : this.#newest(server);
-    if (!this.#isQuiet(at, proposed.term)) return;
+    if (!this.#isQuiet(server, at, proposed.term)) return;
     const check = (): void => {
-      if (!this.#isQuiet(at, proposed.term) || !server.isUp || server.life !== life) return;
+      if (!this.#isQuiet(server, at, proposed.term) || !server.isUp || server.life !== life) return;
       const current = this.#newest(server);
-      // A leader that has removed itself no longer has to make progress.
-      if (!current.servers.includes(server.id)) return;
+      // A leader that has committed its own removal no longer has to make progress.
+      if (!current.servers.includes(server.id) && server.lastApplied >= current.index) return;
       const members = current.servers.filter((id) => servers.includes(id));
       const awake = members
         .map((id) => this.facts.server(id))
@@ -126,7 +130,7 @@ export class MembershipProgressRules extends RulesWithFacts<Context, RunFacts> {
     const isPermitted =
       leadingTerm > 0 &&
       server.isLogExact &&
-      this.#isQuiet(at, leadingTerm) &&
+      this.#isQuiet(server, at, leadingTerm) &&
       countDifferences(newest.servers, command.servers) === 1 &&
       newest.servers.includes(id) &&
       newest.index <= lastApplied &&

@@ -152,7 +152,7 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
 
   checkCommitted(server: ServerState, index: Index, now: Evidence): void {
     // Check only servers that have led. Skip unsaved logs, which may hold a newer configuration.
-    if (server.termsLedInThisLife.size === 0 || !server.isLogExact) return;
+    if (!this.facts.members || server.termsLedInThisLife.size === 0 || !server.isLogExact) return;
     const configuration = this.#newest(server);
     if (index <= this.#committedBound(server, configuration)) return;
     const { id, leadingTerm, knowledge } = server;
@@ -176,7 +176,7 @@ class MembershipRules extends RulesWithFacts<Context, RunFacts> {
   /** Checks that a new leader has enough votes, and that a removed leader steps down. */
   checkLeader(server: ServerState, term: Term, now: Evidence): void {
     if (server.termsLedInThisLife.has(term)) return this.#checkStepDown(server, term, now);
-    if (!server.isLogExact) return;
+    if (!this.facts.members || !server.isLogExact) return;
     const { id } = server;
     const campaign = server.campaigns.get(term);
     const votes = [id, ...(campaign?.granted.keys() ?? [])];

@@ -41,7 +41,7 @@ describe('counts-by-newest', () => {
   test('two servers are no longer a majority once a fourth is added to the log', () => {
     const { run } = taken(of(n1, n2, n3, n4), [n2]);
     run.apply(n1, 2, of(n1, n2, n3, n4));
-    expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
+    expect(run.brokenMembershipRules).toEqual(['counts-by-newest']);
     expect(run.violations[0]?.text).toBe(
       'n1 leads term 1 and treats entry 2 as committed, knowing only of copies on n1 and n2. The ' +
         'newest configuration in its log is n1, n2, n3, n4 (entry 2), so it needs 3 of those ' +
@@ -52,52 +52,52 @@ describe('counts-by-newest', () => {
   test('also checks the leaderCommit that a leader sends', () => {
     const { run } = taken(of(n1, n2, n3, n4), [n2]);
     run.append(n1, n2, 1, [2, 1], [], 2);
-    expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
+    expect(run.brokenMembershipRules).toEqual(['counts-by-newest']);
   });
 
   test('three of four servers are a majority, and the new member counts', () => {
     const { run } = taken(of(n1, n2, n3, n4), [n2, n4]);
     run.apply(n1, 2, of(n1, n2, n3, n4)).append(n1, n2, 1, [2, 1], [], 2);
-    expect(run.brokenRulesOnRequest).toEqual([]);
+    expect(run.brokenMembershipRules).toEqual([]);
   });
 
   test("doesn't count acknowledgments from nonmembers", () => {
     const { run } = taken('y', [n4, n5]);
     run.apply(n1, 2, 'y');
-    expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
+    expect(run.brokenMembershipRules).toEqual(['counts-by-newest']);
   });
 
   test('an entry committed under the previous configuration may be applied later', () => {
     const before = taken('y', [n2]);
     const { run, log } = taken(of(n1, n2, n3, n4), [], before);
     run.apply(n1, 2, 'y').append(n1, n2, 1, [2, 1], log.slice(2), 2);
-    expect(run.brokenRulesOnRequest).toEqual([]);
+    expect(run.brokenMembershipRules).toEqual([]);
   });
 
   test('a change may commit an entry before it is saved, and before its call returns', () => {
     const { run } = taken('y', [n2], led([n1, n2, n3, n4]));
     const call = { node: n1, life: 1, call: 1000, method: 'changeServers' };
     run.emit({ type: 'invoke', ...call, args: [[n1, n2, n3]] }).apply(n1, 2, 'y');
-    expect(run.brokenRulesOnRequest).toEqual([]);
+    expect(run.brokenMembershipRules).toEqual([]);
     run.emit({ type: 'return', ...call, value: null }).append(n1, n2, 1, [2, 1], [], 2);
-    expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
+    expect(run.brokenMembershipRules).toEqual(['counts-by-newest']);
   });
 
   test('a leader that has removed itself needs the two others', () => {
     const { run } = taken(of(n2, n3), [n2]);
     run.apply(n1, 2, of(n2, n3));
-    expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
+    expect(run.brokenMembershipRules).toEqual(['counts-by-newest']);
     const right = taken(of(n2, n3), [n2, n3]);
     right.run.apply(n1, 2, of(n2, n3));
-    expect(right.run.brokenRulesOnRequest).toEqual([]);
+    expect(right.run.brokenMembershipRules).toEqual([]);
   });
 
   test('counts votes using the newest configuration, even if it is uncommitted', () => {
     const { run } = taken(of(n1, n2, n3, n4), []);
     run.elect(n1, 2, [n2], [2, 1]);
-    expect(run.brokenRulesOnRequest).toEqual(['counts-by-newest']);
+    expect(run.brokenMembershipRules).toEqual(['counts-by-newest']);
     expect(
-      taken(of(n1, n2, n3, n4), []).run.elect(n1, 2, [n2, n4], [2, 1]).brokenRulesOnRequest,
+      taken(of(n1, n2, n3, n4), []).run.elect(n1, 2, [n2, n4], [2, 1]).brokenMembershipRules,
     ).toEqual([]);
   });
 
@@ -111,8 +111,8 @@ describe('counts-by-newest', () => {
       run.reply(came, createAppendSuccess(2));
       return run.elect(n1, 3, voters, [2, 2]);
     };
-    expect(back([n2]).brokenRulesOnRequest).toEqual(['counts-by-newest']);
-    expect(back([n2, n3]).brokenRulesOnRequest).toEqual([]);
+    expect(back([n2]).brokenMembershipRules).toEqual(['counts-by-newest']);
+    expect(back([n2, n3]).brokenMembershipRules).toEqual([]);
   });
 
   test('a configuration in a snapshot still applies after a restart', () => {
@@ -124,26 +124,26 @@ describe('counts-by-newest', () => {
       run.save(n1, { snapshot, log: createLog([], [2, 1]) }).restart(n1);
       return run.elect(n1, 2, voters, [2, 1]);
     };
-    expect(next([n2]).brokenRulesOnRequest).toEqual(['counts-by-newest']);
-    expect(next([n2, n3]).brokenRulesOnRequest).toEqual([]);
+    expect(next([n2]).brokenMembershipRules).toEqual(['counts-by-newest']);
+    expect(next([n2, n3]).brokenMembershipRules).toEqual([]);
   });
 });
 
 describe('one-change-at-a-time', () => {
   test('a second change waits until the first is committed', () => {
     const { run } = taken(of(n1, n2, n3, n4, n5), [], taken(of(n1, n2, n3, n4), [n2]));
-    expect(run.brokenRulesOnRequest).toEqual(['one-change-at-a-time']);
+    expect(run.brokenMembershipRules).toEqual(['one-change-at-a-time']);
     const right = taken(of(n1, n2, n3, n4, n5), [], taken(of(n1, n2, n3, n4), [n2, n3]));
-    expect(right.run.brokenRulesOnRequest).toEqual([]);
+    expect(right.run.brokenMembershipRules).toEqual([]);
   });
 
   test('reports adding two servers at once, or swapping one for another', () => {
-    expect(taken(of(...ALL), []).run.brokenRulesOnRequest).toEqual(['one-change-at-a-time']);
-    expect(taken(of(n1, n2, n4), []).run.brokenRulesOnRequest).toEqual(['one-change-at-a-time']);
+    expect(taken(of(...ALL), []).run.brokenMembershipRules).toEqual(['one-change-at-a-time']);
+    expect(taken(of(n1, n2, n4), []).run.brokenMembershipRules).toEqual(['one-change-at-a-time']);
   });
 
   test('ignores the order of the servers', () => {
-    expect(taken(of(n4, n3, n2, n1), []).run.brokenRulesOnRequest).toEqual([]);
+    expect(taken(of(n4, n3, n2, n1), []).run.brokenMembershipRules).toEqual([]);
   });
 });
 
@@ -160,14 +160,14 @@ describe('own-term-first', () => {
 
   test('reports a change before the leader has committed an entry from its term', () => {
     const run = next([createEntry(1, 'x')], false);
-    expect(run.brokenRulesOnRequest).toEqual(['own-term-first']);
+    expect(run.brokenMembershipRules).toEqual(['own-term-first']);
     expect(run.violations[0]?.text).toMatch(
       /before committing an entry of its own term\. .* 1\/t1/,
     );
   });
 
   test('allows a change once a majority has acknowledged an entry from the term', () => {
-    expect(next([createEntry(1, 'x')], true).brokenRulesOnRequest).toEqual([]);
+    expect(next([createEntry(1, 'x')], true).brokenMembershipRules).toEqual([]);
   });
 });
 
@@ -179,13 +179,13 @@ describe('leaves-when-removed', () => {
   test('reports a removed leader that keeps sending heartbeats', () => {
     const run = left().at(1300);
     run.append(n1, n2, 1, [2, 1], [], 2);
-    expect(run.brokenRulesOnRequest).toEqual(['leaves-when-removed']);
+    expect(run.brokenMembershipRules).toEqual(['leaves-when-removed']);
   });
 
   test('allows a final heartbeat shortly after the removal', () => {
     const run = left().at(1100);
     run.append(n1, n2, 1, [2, 1], [], 2);
-    expect(run.brokenRulesOnRequest).toEqual([]);
+    expect(run.brokenMembershipRules).toEqual([]);
   });
 
   test('a server that was added back may lead while replaying its earlier removal', () => {
@@ -204,7 +204,7 @@ describe('leaves-when-removed', () => {
       run.exchange(run.append(n1, id, 3, [5, 2], longer.slice(5)), createAppendSuccess(3));
     for (const [i, { command }] of longer.entries()) run.apply(n1, i + 1, command);
     run.at(run.now + 1000).append(n1, n2, 3, [6, 3], [], 6);
-    expect(run.brokenRulesOnRequest).toEqual([]);
+    expect(run.brokenMembershipRules).toEqual([]);
   });
 });
 
@@ -216,7 +216,7 @@ describe('snapshot-servers', () => {
     taken(of(...ALL), [], { run, log });
     const included = { lastIncludedIndex, lastIncludedTerm: 1, data: {} };
     run.save(n1, { snapshot: { ...included, ...(servers && { servers }) } });
-    return run.brokenRulesOnRequest;
+    return run.brokenMembershipRules;
   };
 
   test('reports a snapshot with no member list, or with a later configuration', () => {
@@ -233,7 +233,7 @@ describe('snapshot-servers', () => {
   test('also checks the snapshots that a leader sends', () => {
     const { run } = led();
     run.install(n1, n3, 1, [1, 1], {});
-    expect(run.brokenRulesOnRequest).toEqual(['snapshot-servers']);
+    expect(run.brokenMembershipRules).toEqual(['snapshot-servers']);
   });
 });
 
@@ -244,8 +244,8 @@ describe('accepts-permitted-change, members-keep-up', () => {
 
   test('allows refusing a valid change briefly, but not indefinitely', () => {
     const run = ask(ask(calm().at(200)).at(1000));
-    expect(run.brokenRulesOnRequest).toEqual([]);
-    expect(ask(run.at(1800)).brokenRulesOnRequest).toEqual(['accepts-permitted-change']);
+    expect(run.brokenMembershipRules).toEqual([]);
+    expect(ask(run.at(1800)).brokenMembershipRules).toEqual(['accepts-permitted-change']);
   });
 
   test('allows refusing an invalid change indefinitely', () => {
@@ -254,13 +254,13 @@ describe('accepts-permitted-change, members-keep-up', () => {
       .propose(n1, of(...ALL), null)
       .at(2000)
       .propose(n1, of(...ALL), null);
-    expect(run.brokenRulesOnRequest).toEqual([]);
+    expect(run.brokenMembershipRules).toEqual([]);
   });
 
   test('a member that gets no entries is named, and its leader is blamed', () => {
     const { run } = taken('y', [n2], { run: calm(), log: [createEntry(1, 'x')] });
     run.apply(n1, 2, 'y').apply(n2, 1, 'x').apply(n2, 2, 'y').at(1000);
-    expect(run.brokenRulesOnRequest).toEqual([]);
+    expect(run.brokenMembershipRules).toEqual([]);
     run.at(2000);
     expect(run.violations.map(({ rule, node }) => `${rule} ${node}`)).toEqual([
       'members-keep-up n1',

@@ -9,7 +9,7 @@ import { citeArrival } from '../cite-events.ts';
 import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
 import type { ServerMoment } from '../facts/challenge-history.ts';
-import { findNewestServers } from '../facts/configurations.ts';
+import { mustStartElections } from '../facts/configurations.ts';
 import type { DeliveredRequest, NodeEvent } from '../facts/requests.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import type { RunWatcher } from '../facts/run-watcher.ts';
@@ -72,9 +72,7 @@ class StartsElectionRule extends RulesWithFacts<Context, RunFacts> {
         : { at: server.startedAt, awake: server.awakeAtStart, life: server.life, text: 'starts' };
     if (wait !== known) this.#waits.set(server, wait);
     if (at - wait.at <= MAX_WAIT) return wait;
-    // If membership can change, only current members have to start elections.
-    const { members } = this.facts;
-    if (members && !findNewestServers(server.disk, members).includes(server.id)) return wait;
+    if (!mustStartElections(server, this.facts.members)) return wait;
     const since = findLastReset(server, wait);
     if (!since) return wait;
     // Use the slowest clock rate, since correcting a clock doesn't shorten a sleep in progress.

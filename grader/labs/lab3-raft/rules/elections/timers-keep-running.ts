@@ -6,7 +6,7 @@
 import type { Millis } from '#harness';
 import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import type { ServerMoment } from '../facts/challenge-history.ts';
-import { findNewestServers } from '../facts/configurations.ts';
+import { mustStartElections } from '../facts/configurations.ts';
 import type { NodeEvent } from '../facts/requests.ts';
 import type { RunFacts } from '../facts/run-facts.ts';
 import type { RunWatcher } from '../facts/run-watcher.ts';
@@ -27,12 +27,12 @@ function watch(context: RuleContext<typeof RULES>, facts: RunFacts): RunWatcher 
     return last && last.at > at ? last : { at, awake, event, text: 'starts' };
   };
   const check = (server: ServerState): void => {
-    const { id, clock, startedAt, disk } = server;
+    const { id, clock, startedAt } = server;
     const [last, now] = [findLastActivity(server), context.now()];
     if (!server.isUp || now - last.at <= MAX_SILENCE) return;
     // Use the slowest clock rate, since correcting a clock doesn't shorten a sleep in progress.
     if ((server.awakeTime(now) - last.awake) * clock.slowestSince(startedAt) <= MAX_SILENCE) return;
-    if (facts.members && !findNewestServers(disk, facts.members).includes(id)) return;
+    if (!mustStartElections(server, facts.members)) return;
     const text =
       `${id} heard from no other server for ${formatMs(now - last.at)}, but it neither started ` +
       `an election nor sent a heartbeat. The longest allowed timeout is ${LONGEST_TIMEOUT} ms.`;

@@ -3,6 +3,7 @@ import type { NodeId, Plain } from '#harness';
 import { isFields } from '../../../../kit/values.ts';
 import type { Command, Configuration, Index } from '../../../../../labs/lab3-raft/types.ts';
 import type { LogView, ServerDisk } from './server-disk.ts';
+import type { ServerState } from './server-state.ts';
 
 /** A configuration and its log index. The initial configuration has index 0. */
 export type PlacedConfiguration = Configuration & { readonly index: Index };
@@ -21,6 +22,25 @@ export const findNewestServers = (
   view.entries.map(({ command }) => command).findLast(isConfiguration)?.servers ??
   snapshot?.servers ??
   first;
+
+/**
+ * Whether a server is a member, or has been removed but can't know yet that its removal is
+ * committed. `first` is undefined if membership can't change.
+ */
+export function mustStartElections(
+  { id, disk, view, lastApplied, knowledge }: ServerState,
+  first: readonly NodeId[] | undefined,
+): boolean {
+  if (!first || findNewestServers(disk, first).includes(id)) return true;
+
+  const commands = view.entries.map(({ command }) => command);
+  const offset = commands.findLastIndex(isConfiguration);
+  const committed = Math.max(lastApplied, knowledge.highestClaim.commit);
+  if (offset < 0 || view.base.index + offset + 1 <= committed) return false;
+
+  const previous = commands.slice(0, offset).findLast(isConfiguration) ?? disk.snapshot;
+  return (previous?.servers ?? first).includes(id);
+}
 
 /** Counts the servers that appear in exactly one of the two lists. */
 export function countDifferences(one: readonly NodeId[], other: readonly NodeId[]): number {

@@ -131,6 +131,7 @@ class CommitRules extends RulesWithFacts<Context, RunFacts> {
   // ---- Premature commits ----
 
   reportTooFar(server: ServerState, index: Index, term: Term, now: Evidence): void {
+    if (this.facts.members) return; // `counts-by-newest` counts these majorities.
     const { highestClaim } = server.knowledge;
     // Report a leader for miscounting acknowledgments, unless it has been deposed and may have
     // taken the index from another leader's leaderCommit.

@@ -162,7 +162,6 @@ export const challengeRuleTexts = [
     id: 'counts-by-newest',
     sentence: 'A server counts majorities using the newest configuration in its log.',
     from: 'E4',
-    onRequest: true,
     note: `${CHANGES}#configurations-in-the-log`,
     cites: CHANGE,
     question:
