@@ -10,7 +10,7 @@ import type { RuleContext } from '../rule-texts.ts';
 import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
 import { calledProof, describeCall, returnedProof, type StoreCall } from '../facts/store-calls.ts';
 
-const RULES = ['reads-write-nothing', 'every-server-reads'] as const;
+const RULES = ['reads-write-nothing', 'leader-reads', 'every-server-reads'] as const;
 type Context = RuleContext<typeof RULES>;
 
 export const readRules = {
@@ -111,7 +111,7 @@ class ReadEntries extends RulesWithFacts<Context, RunFacts> {
   }
 }
 
-// ---- every-server-reads ----
+// ---- leader-reads, every-server-reads ----
 
 /** A new leader needs time to notice its election and commit an entry before it can serve reads. */
 const SETTLING_TIME: Millis = 500;
@@ -126,7 +126,8 @@ function checkServer({ report }: Context, quiet: ClusterQuiet, call: StoreCall):
   const text =
     `${askedServer} replied ${status} to ${describeCall(call)}, although ${leader.node} has led ` +
     `term ${leader.term} on a calm network since ${formatMs(leader.since)}.`;
-  report('every-server-reads', askedServer, text, [
+  const rule = askedServer === leader.node ? 'leader-reads' : 'every-server-reads';
+  report(rule, askedServer, text, [
     cite(leader.event, `leads term ${leader.term}`),
     calledProof(call),
     returnedProof(call, `receives ${status}`),

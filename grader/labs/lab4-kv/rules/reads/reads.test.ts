@@ -90,6 +90,12 @@ describe('every-server-reads', () => {
     expect(run.violations[0]?.text).toContain('n1 has led term 1 on a calm network since 300 ms');
   });
 
+  test("a leader that replies unknown violates step D1's rule instead", () => {
+    const run = new RunWithLeader().wait(500);
+    run.end(run.ask('c1', 'n1', get()), UNKNOWN);
+    expect(run.brokenRules).toEqual(['leader-reads']);
+  });
+
   test('a follower may reject a write, or fail a read while the leader is new', () => {
     const run = new RunWithLeader();
     run.end(run.ask('c1', 'n2', get()), UNKNOWN).wait(500);
