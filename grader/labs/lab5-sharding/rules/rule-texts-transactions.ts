@@ -81,7 +81,8 @@ export const transactionRuleTexts = [
   },
   {
     id: 'tx/unlocks-its-keys',
-    sentence: 'On a calm network, a client sends its decision to every shard where it locked keys.',
+    sentence:
+      'On a calm network, the decision of a transaction reaches every shard where it locked keys.',
     from: 'D1',
     isEfficiencyRule: true,
     judgesSpeed: true,

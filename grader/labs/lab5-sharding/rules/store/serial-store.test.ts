@@ -48,20 +48,3 @@ describe('tx/decided-once', () => {
     expect(decide(null)).toEqual([]);
   });
 });
-
-describe('tx/unlocks-its-keys', () => {
-  const tellAfter = (delay: number): readonly string[] => {
-    const run = start().writeFirst();
-    const operations = [cas('other', 'v', 'a')];
-    const call = run.wait(1).transact('c1', ...operations);
-    run.send('c1', 'g1', 'PrepareTransaction', { id: 't1', shard: 0, operations });
-    run.answer(call, null).wait(delay);
-    run.send('c1', 'g1', 'DecideTransaction', { id: 't1', shard: 0, commit: false });
-    return run.wait(7000).brokenRules.filter((rule) => rule.startsWith('tx/'));
-  };
-
-  test('a client may send its decision after the transaction returns, within a limit', () => {
-    expect(tellAfter(5000)).toEqual([]);
-    expect(tellAfter(6100)).toEqual(['tx/unlocks-its-keys']);
-  });
-});
