@@ -18,7 +18,7 @@ async function callSilentServers(story: BankStory): Promise<void> {
   story.note('Many calls go to two nonexistent servers. Meanwhile, one call goes to the bank.');
   const unanswered = Array.from({ length: MAX_OPEN - 1 }, (_, i) =>
     story.balance('c1', 'alice', {
-      to: i % 8 === 1 ? 'nowhere' : 'nobody',
+      to: i % 8 === 1 ? 'closed-branch' : 'closed-bank',
       within: 7500 - 200 * i,
     }),
   );

@@ -20,7 +20,7 @@ export default defineScenario({
     const amount = dice.integer(1, 50);
 
     story.note('One call goes to a nonexistent server.');
-    await story.deposit('c1', amount, { to: 'nobody', within: dice.integer(100, 3500) });
+    await story.deposit('c1', amount, { to: 'closed-bank', within: dice.integer(100, 3500) });
 
     story.note('One call is executed, but all of its replies are lost.');
     const memo = story.nextMemo();
@@ -34,23 +34,23 @@ export default defineScenario({
     await story.sleep(1000);
 
     story.note('Several unanswered calls overlap. The first has the default deadline.');
-    const calls = [story.deposit('c1', amount, { to: 'nobody' })];
+    const calls = [story.deposit('c1', amount, { to: 'closed-bank' })];
     while (calls.length < 4) {
       await story.sleep(dice.between(0, 1000));
-      calls.push(story.deposit('c1', amount, { to: 'nobody', within: dice.between(1, 5000) }));
+      calls.push(story.deposit('c1', amount, { to: 'closed-bank', within: dice.between(1, 5000) }));
     }
     await Promise.all(calls);
 
     story.note(`${MAX_OPEN} calls overlap. Each has less time than the last, down to 0 ms.`);
     const crowd = [];
     for (let left = MAX_OPEN - 1; left >= 0; left--) {
-      crowd.push(story.deposit('c1', amount, { to: 'nowhere', within: 50 * left }));
+      crowd.push(story.deposit('c1', amount, { to: 'closed-branch', within: 50 * left }));
       await story.sleep(10);
     }
     await Promise.all(crowd);
     if (!story.isCase(CASES.longDeadline)) return;
 
     story.note('One call has more time than the default.');
-    await story.deposit('c1', amount, { to: 'nobody', within: 25_000 });
+    await story.deposit('c1', amount, { to: 'closed-bank', within: 25_000 });
   },
 });

@@ -22,10 +22,13 @@ export default defineScenario({
     story.note('One call goes to a nonexistent server.');
     const toNobody = async () => {
       await story.sleep(soon());
-      await story.call('c1', 'deposit', args, { to: 'nobody', within: dice.integer(2200, 3500) });
+      await story.call('c1', 'deposit', args, {
+        to: 'closed-bank',
+        within: dice.integer(2200, 3500),
+      });
     };
     story.note('One call has a deadline of 0 ms.');
-    const atOnce = () => story.call('c1', 'deposit', args, { to: 'nobody', within: 0 });
+    const atOnce = () => story.call('c1', 'deposit', args, { to: 'closed-bank', within: 0 });
     story.note('One call is for a method that the bank does not offer.');
     const unknownMethod = async () => {
       await story.sleep(soon());
