@@ -248,6 +248,14 @@ describe('accepts-permitted-change, members-keep-up', () => {
     expect(ask(run.at(1800)).brokenMembershipRules).toEqual(['accepts-permitted-change']);
   });
 
+  test.each([
+    [n5, ['accepts-permitted-change']],
+    [n3, []],
+  ])("only a member's newer term excuses a refusal: %s", (id, rules) => {
+    const run = calm().save(id, { currentTerm: 2, votedFor: id });
+    expect(ask(ask(run.at(200)).at(1800)).brokenMembershipRules).toEqual(rules);
+  });
+
   test('allows refusing an invalid change indefinitely', () => {
     const run = calm()
       .at(200)
