@@ -161,6 +161,13 @@ const mistakes = [
     to: 'if ((this.expiries = (this.expiries ?? 0) + 1) === 1) $&',
   },
   {
+    step: 'D1',
+    killer: '4d-swarm',
+    mistake: 'proposes no no-op',
+    from: 'if (index !== undefined) return index;',
+    to: 'return index;',
+  },
+  {
     step: 'D2',
     killer: '4d-any-server',
     mistake: 'gives up if any peer is down',

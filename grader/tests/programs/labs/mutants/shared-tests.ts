@@ -14,6 +14,7 @@ import {
 import { openKeepingHost } from '../../../support/open-one-host.ts';
 import { createTestFolder } from '../../../support/temp-folder.ts';
 import { editFile } from '../../../../tools/edit-source.ts';
+import { replaySavedFailure } from '../replay-saved-failure.ts';
 
 /**
  * Matches grader source code or an unformatted value that leaked into a report. Quoted matches are
@@ -30,6 +31,8 @@ const CAUSES: Readonly<Record<string, RegExp>> = {
   'lab3 d10-keeps-a-tail-that-conflicts': /InstallSnapshot handler keep/,
   'lab3 d14-edge-has-term-0': /does your leader still know the term/,
   'lab3 e1-refused-entries-are-no-heartbeat': /an AppendEntries that it refused/,
+  'lab3 e1-ignores-the-term-of-a-refusal': /can't get that pre-vote until it adopts the newer term/,
+  'lab3 e4-outsiders-never-stand': /Its newest configuration removes it/,
   'lab3 e2-asks-before-it-takes-over': /After TimeoutNow, the successor has asked for pre-votes/,
   'lab3 e4-install-keeps-the-old-servers': /InstallSnapshot handler do with `servers`/,
   'lab3 d7-installed-is-what-it-has-now': /has acknowledged ends at entry/,
@@ -114,6 +117,16 @@ export async function testMutants(labId: string): Promise<void> {
       const texts = killed.killers.flatMap((killer) => killer.texts);
       expect(texts.filter((text) => UNFINISHED_TEXT.test(text))).toEqual([]);
       expect(texts[0]).toMatch(CAUSES[`${lab.id} ${mutant.name}`] ?? /^/);
+    },
+  );
+
+  const challenges = lab.parts.filter((part) => part.challenge).flatMap((part) => part.scenarios);
+  test.each(all.filter(({ declaration }) => challenges.includes(declaration.killers[0])))(
+    'the solution passes the saved failure of $name',
+    async ({ entry, declaration }) => {
+      const programs = { buggy: entry, fixed: solutionEntry(lab) };
+      const replayed = await replaySavedFailure(pool, lab, declaration.killers[0], programs);
+      expect(replayed).toEqual({ verdict: 'pass' });
     },
   );
 
