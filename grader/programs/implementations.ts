@@ -77,7 +77,7 @@ function variantTargets(lab: Lab, folder: string): GradeTarget[] {
   return lab.parts.filter(({ id }) => step.startsWith(id)).map((part) => ({ lab, part, step }));
 }
 
-/** Lists the variants: the solution with one legal change that a rule might wrongly reject. */
+/** Lists the variants: the solution with one change, which must keep its points. */
 export function variants(
   lab: Lab,
   root = path.join(gradingFolder(lab), 'variants'),
