@@ -6,13 +6,4 @@ export type IntendedChange = {
 };
 
 /** The scores that have changed on purpose since the newest release. Each release empties this. */
-export const INTENDED_CHANGES: readonly IntendedChange[] = [
-  {
-    changelog: "a task must get a new backup if its backup's worker crashes",
-    differences: { lab2: /^2d-lost-(map|reduce)-backup, .*: absent → / },
-  },
-  {
-    changelog: '`2d-lost-map-backup` takes a point from `2d-slow-map`',
-    differences: { lab2: /^2d-(slow-map|swarm), .*: (\S+) \d\/[46] → \2 \d\/[35]$/ },
-  },
-];
+export const INTENDED_CHANGES: readonly IntendedChange[] = [];

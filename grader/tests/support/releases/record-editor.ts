@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { launchChromium, type Page } from '../../../tools/browser/chromium.ts';
-import { BOARD_MOVES, CODE_BEFORE_ANSWER, SIDE_PANE_SHARE } from './recording.ts';
+import { BOARD_MOVES, CODE_BEFORE_ANSWER, PREDICTED_CHOICE, SIDE_PANE_SHARE } from './recording.ts';
 
 async function replaceCode(tab: Page, text: string): Promise<void> {
   await tab.click('.cm-content');
@@ -41,6 +41,23 @@ async function continueFromAnswer(tab: Page, root: string): Promise<void> {
   await tab.waitForSelector('#step-A1.complete');
 }
 
+async function failToBuild(tab: Page, root: string): Promise<void> {
+  await tab.goto(pathToFileURL(path.join(root, 'site/lab7-editor.html')).href);
+  await replaceCode(tab, "import './missing.ts';\n");
+  await tab.click('#grade-step');
+  await tab.waitForFunction(`localStorage['partial-failure:history:lab7']?.includes('buildError')`);
+}
+
+async function answerPrediction(tab: Page, root: string): Promise<void> {
+  await tab.goto(pathToFileURL(path.join(root, 'site/05-exactly-once.html')).href);
+  await tab
+    .locator('details:has(figure.run), figure.run')
+    .first()
+    .evaluate((element) => element.scrollIntoView());
+  await tab.waitForSelector('[data-figures=ready]');
+  await tab.locator('figure.live .choices button').nth(PREDICTED_CHOICE).click();
+}
+
 async function widenSidePane(tab: Page): Promise<void> {
   await tab.focus('#side');
   await tab.keyboard.press('ArrowRight');
@@ -49,7 +66,8 @@ async function widenSidePane(tab: Page): Promise<void> {
 
 /**
  * Simulates a student who creates two files, deletes one, passes step A1, and plays on the board.
- * They then fail the first step of Lab 2, continue from an answer in Lab 6, and resize a pane.
+ * They then fail the first step of Lab 2, grade a missing import in Lab 7, continue from an answer in
+ * Lab 6, resize a pane, and answer a note's prediction.
  * @param root a clone with Lab 1 solved and the site built in `site/`
  * @returns all of `localStorage`, as JSON
  */
@@ -71,8 +89,10 @@ export async function recordEditor(root: string): Promise<string> {
   await tab.waitForSelector('#step-A1.complete');
   await playOnBoard(tab);
   await failOtherLab(tab, root);
+  await failToBuild(tab, root);
   await continueFromAnswer(tab, root);
   await widenSidePane(tab);
+  await answerPrediction(tab, root);
   const stored = await tab.evaluate<string>('JSON.stringify({ ...localStorage }, undefined, 2)');
   await browser.close();
   return stored;
