@@ -7,7 +7,7 @@ import { ChallengeServer } from '../../../../solutions/lab3-raft/challenges.ts';
 export const declaration = defineMutant({
   mistake: 'A leader starts a new election when a late reply to its pre-vote arrives.',
   killers: ['3e-late-yes'],
-  rule: 'leader-votes',
+  rule: 'pre-vote-first',
 });
 
 class Mutant extends ChallengeServer {

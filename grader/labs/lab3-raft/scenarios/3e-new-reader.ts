@@ -17,6 +17,7 @@ async function readAtOnce(story: RaftStory, count: number): Promise<void> {
 }
 
 const CASES = {
+  idle: { seeds: [5], every: 8, name: 'the new leader gets no command while its read is pending' },
   slow: { seeds: [2], every: 2, name: 'two reads run on a slow network' },
   manyReads: { seeds: [3], every: 10, name: '260 reads begin at once' },
 };
@@ -52,7 +53,7 @@ export default defineScenario({
     if (leader === undefined) return;
     story.witness('unaware', second !== undefined && !story.isApplied(second.index, [leader]));
     void readFrom(story, leader);
-    await story.sleep(dice.between(0, 300));
+    await story.sleep(story.isCase(CASES.idle) ? 750 : dice.between(0, 300));
     await story.healCluster();
     const last = await story.proposeToLeader();
     await waitForApply(story, last?.index);

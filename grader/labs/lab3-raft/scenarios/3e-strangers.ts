@@ -2,23 +2,48 @@ import {
   CHANGES_TIMEOUT,
   changeServersTo,
   defineScenario,
+  matchRequests,
   RULES_OF_MEMBERSHIP,
   waitForApply,
+  type RaftStory,
 } from '#kit/lab3';
+import type { AppendEntriesArgs } from '../../../../labs/lab3-raft/types.ts';
+
+/** The others add n4 without its knowledge, and then need its vote. */
+async function needOutsider(story: RaftStory): Promise<void> {
+  const all = story.startServers(4, { members: 3, preVote: true });
+  const hasChange = ({ entries }: AppendEntriesArgs): boolean =>
+    entries.some(({ command }) => command !== null && typeof command === 'object');
+  story.nemesis.drop(matchRequests('AppendEntries', { to: 'n4', where: hasChange }));
+  if (!(await changeServersTo(story, all, CHANGES_TIMEOUT))) return;
+  const leader = await story.waitForLeader();
+  if (leader === undefined) return;
+  story.note(`${leader} stays down. The others need n4, which doesn't know that it is a member.`);
+  const term = story.leaderTerm();
+  story.world.beginFault({ kind: 'crash', node: leader });
+  story.nemesis.endAllFaults();
+  await story.waitForLeader({ above: term });
+}
+
+const CASES = {
+  outsider: { seeds: [2], every: 4, name: "a new member's vote is needed before it has its entry" },
+};
 
 export default defineScenario({
   steps: ['E4'],
   points: 1,
-  title: "a server votes for a new member that it doesn't know about yet.",
+  title: 'a server votes even if its configuration lacks the candidate, or the server itself.',
   note: '16-membership#new-and-removed-servers',
   cites: 'Ongaro, dissertation §4.1',
   shape: 'story',
   seeds: 4,
   extraRules: RULES_OF_MEMBERSHIP,
+  cases: CASES,
   witnesses: {
     led: 'a new member was elected with the vote of a server that had missed both changes',
   },
   async run(story) {
+    if (story.isCase(CASES.outsider)) return needOutsider(story);
     const { dice, nemesis } = story;
     const all = story.startServers(5, { members: 3, preVote: true });
     const leader = await story.waitForLeader();

@@ -228,6 +228,38 @@ const MISTAKES = [
     to: 'false',
   },
   {
+    step: 'E1',
+    killer: '3e-late-yes',
+    seed: 5,
+    mistake: 'counts pre-votes after it has become leader',
+    from: '!this.isStill(role, currentTerm)',
+    to: 'this.currentTerm !== currentTerm',
+  },
+  {
+    step: 'E2',
+    killer: '3e-hand-over',
+    mistake: 'sends its successor only ten entries per heartbeat',
+    from: 'nextIndex, MAX_ENTRIES',
+    to: 'nextIndex, this.transfer ? 10 : MAX_ENTRIES',
+  },
+  {
+    step: 'E2',
+    killer: '3e-no-successor',
+    mistake: 'steps down when it sends TimeoutNow',
+    from: "const reply = await this.env.rpc.call(peer, 'TimeoutNow'",
+    to: 'this.stepDown(); $&',
+  },
+  {
+    step: 'E4',
+    killer: '3e-cut-off',
+    mistake: 'goes back to the initial configuration after a truncation',
+    from: /(this.saveLog\(merged.*?;)(.*?)return (newestConfiguration\(this.log, base, index\));/s,
+    to: `const before = this.configuration().index; $1
+      if (this.configuration().index < before) this.lostAt = this.configuration().index; $2
+      const newest = $3;
+      return newest.index === this.lostAt ? { ...newest, servers: base } : newest;`,
+  },
+  {
     step: 'E2',
     killer: '3e-hand-over',
     mistake: 'hands over on any reply',
