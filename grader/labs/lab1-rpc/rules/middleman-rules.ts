@@ -29,6 +29,7 @@ function watchForgeries(context: Context, facts: RunFacts): RunWatcher {
       for (const entry of saved.newEntries) {
         checkForgedRequest(facts, saved, entry, context);
         const call = facts.calls.get(entry.memo);
+        if (call && call.node === context.options['impostor']) reportImpostor(call, entry, context);
         if (call?.settled) checkAnswerToForgery(facts, call, call.settled, context);
       }
     },
@@ -106,6 +107,15 @@ function checkForgedRequest(
     `${node} executed ${entry.method} ${entry.memo} after receiving a forged ` +
     `request: ${from} never sent it to ${node}.${balanceError ? ` ${balanceError}` : ''}`;
   report('ignores-forgeries', node, text, [...citeForgeries(causes, entry.memo), citeEntry(entry)]);
+}
+
+/** Reports a call that was executed although its client doesn't have the server's key. */
+function reportImpostor(call: Call, entry: LedgerEntry, { report }: Context): void {
+  const text =
+    `${call.to} executed ${describeCall(call)}, although ${call.node} sealed the request with ` +
+    'the wrong key. What does your seal depend on that an attacker cannot know?';
+  const request = call.first ? [citeRequest(call.first)] : [];
+  report('ignores-forgeries', call.to, text, [...request, citeEntry(entry)]);
 }
 
 const citeForgeries = (arrivals: readonly EventOf<'deliver'>[], memo: string): Evidence[] =>

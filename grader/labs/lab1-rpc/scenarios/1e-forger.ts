@@ -2,6 +2,7 @@ import type { MessageId, NodeId, Plain } from '#harness';
 import { alterMessage, createKeyring, defineScenario, JUNK, type BankStory } from '#kit/lab1';
 
 const NODES = ['c1', 'c2'];
+const IMPOSTOR = 'eve';
 const ACCOUNTS = ['alice', 'bob'];
 
 /** Sends up to three altered copies of every message, most of them ahead of the original. */
@@ -95,7 +96,16 @@ async function alterMethod(story: BankStory): Promise<void> {
   await story.call('c1', 'withdraw' as 'deposit', args);
 }
 
+/** Catches a seal that doesn't depend on the key. The attacker runs the program itself. */
+async function guessKey(story: BankStory): Promise<void> {
+  story.note(`${IMPOSTOR} seals a request with a key that it has guessed.`);
+  story.addNode(IMPOSTOR, { clients: 1, keys: { bank: 'a guess' } });
+  story.inventory.nodes.delete(IMPOSTOR); // The final check expects every client to be served.
+  await story.deposit(IMPOSTOR, 1000, { within: 2000 });
+}
+
 const CASES = {
+  guess: { seeds: [3], every: 10, name: 'an attacker seals a request with the wrong key' },
   longMessage: { seeds: [2], every: 10, name: 'the end of a very long request is altered' },
   method: { seeds: [4], every: 10, name: "only a request's method is altered" },
 };
@@ -112,17 +122,19 @@ export default defineScenario({
   // call's result, and `ignores-forgeries` checks that.
   ignoredRules: ['saves-before-replying', 'correct-result', 'same-result'],
   cases: CASES,
+  options: { impostor: IMPOSTOR },
   witnesses: {
     first: 'an altered copy was delivered before the original',
     instead: 'a message was altered in transit',
   },
   async run(story) {
-    const keys = createKeyring(story.seed, ['bank', ...NODES]);
+    const keys = createKeyring(story.seed, ['bank', IMPOSTOR, ...NODES]);
     story.addBank({ keys: keys('bank') });
     for (const node of NODES) story.addNode(node, { clients: 1, keys: keys(node) });
 
     await alterAndForge(story);
     if (story.isCase(CASES.longMessage)) await alterLongMessage(story);
     if (story.isCase(CASES.method)) await alterMethod(story);
+    if (story.isCase(CASES.guess)) await guessKey(story);
   },
 });
