@@ -10,7 +10,7 @@ export const declaration = defineMutant({
   mistake:
     "A group rejects a late prepare for a clerk's last transaction, but not for earlier ones.",
   killers: ['5d-late-prepare'],
-  rule: 'tx/keeps-writes',
+  rule: 'tx/rejects-late-prepare',
 });
 
 class Mutant extends LockingStore {

@@ -5,7 +5,7 @@ import { startWithStore } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'A group locks keys again for a transaction that is already decided.',
   killers: ['5d-late-prepare'],
-  rule: 'tx/keeps-writes',
+  rule: 'tx/rejects-late-prepare',
 });
 
 class Mutant extends LockingStore {

@@ -18,6 +18,7 @@ import { servingRules } from './store/serving-rules.ts';
 import { stepRules } from './moves/step-rules.ts';
 import { storageRules } from './moves/storage-rules.ts';
 import { storeMonitor, storeRuleTexts } from './store/store-rules.ts';
+import { prepareRules } from './transactions/prepare-rules.ts';
 import { transactionMonitor } from './transactions/transaction-rules.ts';
 import { unlockRules } from './transactions/unlock-rules.ts';
 import { wireMonitor } from './wire/wire-rules.ts';
@@ -33,6 +34,7 @@ const groups = [
   storageRules,
   progressRules,
   recoveryRules,
+  prepareRules,
   unlockRules,
 ];
 

@@ -63,6 +63,23 @@ export const transactionRuleTexts = [
     question: 'Where was the acknowledged value stored when this transaction read the key?',
   },
   {
+    id: 'tx/accepts-repeated-prepare',
+    sentence: "A transaction's own locks don't block its `PrepareTransaction`.",
+    from: 'D1',
+    onRequest: true,
+    note: `${TRANSACTIONS}#locks-and-two-phase-commit`,
+    question: 'The first reply was lost. Does your group check whose lock it has found?',
+  },
+  {
+    id: 'tx/rejects-late-prepare',
+    sentence: 'A shard never replies `prepared` to a transaction whose decision it has received.',
+    from: 'D3',
+    onRequest: true,
+    note: `${TRANSACTIONS}#late-lock-requests`,
+    question:
+      'What does your shard remember about a transaction after a commit, and after an abort?',
+  },
+  {
     id: 'tx/honest-outcome',
     sentence:
       'A transaction returns `unknown` only at its deadline, or if its session has expired.',

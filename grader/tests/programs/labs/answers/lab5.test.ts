@@ -231,6 +231,41 @@ testAnswers('lab5', [
     to: 'this.record(this.configs.directory',
   },
   {
+    step: 'D1',
+    killer: '5d-crossed',
+    seed: 2,
+    mistake: "is blocked by its transaction's own lock",
+    from: 'lock && lock.id !== id',
+    to: 'lock',
+  },
+  {
+    step: 'D3',
+    killer: '5d-late-prepare',
+    mistake: 'replies prepared to a late prepare, without a lock',
+    from: "{ status: 'over' }",
+    to: "{ status: 'prepared', answers: operations.map(({ key }) => kv.read(state.store, key)) }",
+  },
+  {
+    step: 'D3',
+    killer: '5d-late-prepare',
+    mistake: 'remembers only the transactions that committed',
+    from: 'Math.max(sequenceNum,',
+    to: 'Math.max(commit ? sequenceNum : 0,',
+  },
+  {
+    step: 'D4',
+    killer: '5d-locks-move',
+    mistake: 'applies a decision to its frozen copy',
+    from: "if (entry?.transaction === 'decide')",
+    to: `const held = this.holdings[entry?.shard];
+      if (entry?.transaction === 'decide' && held?.isFrozen && held.state) {
+        const { state, reply } = decide(held.state, entry);
+        this.setHolding(entry.shard, { ...held, state });
+        return reply;
+      }
+      $&`,
+  },
+  {
     question: '5.1',
     mistake: 'writes a configuration with a put',
     from: "op: 'cas', key, expected: null",
