@@ -3,89 +3,123 @@
  * replica's write only after a long delay.
  */
 import type { Env, Millis, NodeId } from '#harness';
-import type { Replica, Start, Token } from '../../../../../labs/lab6-gossip/types.ts';
+import type {
+  Change,
+  Query,
+  ReadAnswer,
+  Replica,
+  Start,
+  Token,
+  WriteAnswer,
+} from '../../../../../labs/lab6-gossip/types.ts';
 import { Copy, type Vector, type Write } from '../../../../../solutions/lab6-gossip/merge.ts';
 
-type Cells = Record<`write-${number}`, Write>;
+type ReplicaEnv = Env<{}, Record<`write-${number}`, Write>>;
 type Message = { readonly vector: Vector } | { readonly writes: readonly Write[] };
 
-/** Four hops take at most 4 * 1.2 s, so a write is shown within 30 s. */
+/** Four hops take at most 1.2 s each, so a write is shown within 30 s. */
 const DELAY: Millis = 24_000;
+const GOSSIP_INTERVAL: Millis = 250;
 
-function createReplica(env: Env<{}, Cells>, replicas: readonly NodeId[]): Replica {
-  const me = replicas.indexOf(env.id);
-  const peers = replicas.filter((id) => id !== env.id);
-  const copy = new Copy();
-  /** The writes that have arrived, in causal order, and their number per origin. */
-  const arrived: Write[] = [];
-  const received = replicas.map(() => 0);
-  const shown = replicas.map(() => 0);
-  const held: { write: Write; until: Millis }[] = [];
-  let cells = 0;
-  const covers = (a: Vector, b: Vector): boolean => b.every((n, i) => n <= (a[i] ?? 0));
+const covers = (vector: Vector, other: Vector): boolean =>
+  other.every((count, origin) => count <= (vector[origin] ?? 0));
 
-  function note(write: Write): void {
-    arrived.push(write);
-    received[write.origin] = write.number;
+class LateReplica implements Replica {
+  readonly #env: ReplicaEnv;
+  readonly #me: number;
+  readonly #copy = new Copy();
+  /** The writes that have arrived, in causal order. */
+  readonly #arrived: Write[] = [];
+  /** Those that have yet to be shown. */
+  readonly #held: { readonly write: Write; readonly until: Millis }[] = [];
+  #received: Vector;
+  #shown: Vector;
+  #cellCount = 0;
+
+  constructor(env: ReplicaEnv, replicas: readonly NodeId[]) {
+    this.#env = env;
+    this.#me = replicas.indexOf(env.id);
+    this.#received = replicas.map(() => 0);
+    this.#shown = this.#received;
+    this.#restore();
+
+    const peers = replicas.filter((id) => id !== env.id);
+    env.net.receive((message, from) => this.#receive(message as Message, from));
+    env.spawn('gossip', () => this.#gossip(peers));
   }
 
-  function apply(write: Write): void {
-    copy.apply(write);
-    shown[write.origin] = write.number;
-    cells++;
+  read(query: Query, token: Token): ReadAnswer {
+    return this.#canServe(token)
+      ? { found: this.#copy.find(query), token: this.#shown }
+      : 'not-yet';
   }
 
-  function show(write: Write): void {
-    env.disk.save({ [`write-${cells}`]: write });
-    apply(write);
+  write(change: Change, token: Token): WriteAnswer {
+    if (!this.#canServe(token)) return 'not-yet';
+    const number = (this.#shown[this.#me] ?? 0) + 1;
+    const ends = this.#copy.findSuperseded(change);
+    const write = { origin: this.#me, number, change, ends, after: this.#shown };
+    this.#record(write);
+    this.#show(write);
+    return { token: this.#shown };
   }
 
-  for (let saved = env.disk.load('write-0'); saved; saved = env.disk.load(`write-${cells}`)) {
-    note(saved);
-    apply(saved);
+  #canServe(token: Token): boolean {
+    return token === null || covers(this.#shown, token as Vector);
   }
 
-  env.net.receive((data, from) => {
-    const message = data as Message;
+  #restore(): void {
+    for (;;) {
+      const saved = this.#env.disk.load(`write-${this.#cellCount}`);
+      if (saved === undefined) return;
+      this.#record(saved);
+      this.#apply(saved);
+    }
+  }
+
+  #record(write: Write): void {
+    this.#arrived.push(write);
+    this.#received = this.#received.with(write.origin, write.number);
+  }
+
+  #show(write: Write): void {
+    this.#env.disk.save({ [`write-${this.#cellCount}`]: write });
+    this.#apply(write);
+  }
+
+  #apply(write: Write): void {
+    this.#copy.apply(write);
+    this.#shown = this.#shown.with(write.origin, write.number);
+    this.#cellCount++;
+  }
+
+  #receive(message: Message, from: NodeId): void {
     if ('vector' in message) {
-      const writes = arrived.filter((one) => one.number > (message.vector[one.origin] ?? 0));
-      if (writes.length > 0) env.net.send(from, { writes });
+      const writes = this.#arrived.filter(
+        ({ origin, number }) => number > (message.vector[origin] ?? 0),
+      );
+      if (writes.length > 0) this.#env.net.send(from, { writes });
       return;
     }
-    for (const write of message.writes) {
-      if (write.number <= (received[write.origin] ?? 0) || !covers(received, write.after)) continue;
-      note(write);
-      held.push({ write, until: env.now() + DELAY });
-    }
-  });
 
-  env.spawn('gossip', async () => {
+    for (const write of message.writes) {
+      const isNew = write.number > (this.#received[write.origin] ?? 0);
+      if (!isNew || !covers(this.#received, write.after)) continue;
+      this.#record(write);
+      this.#held.push({ write, until: this.#env.now() + DELAY });
+    }
+  }
+
+  async #gossip(peers: readonly NodeId[]): Promise<void> {
     for (;;) {
       for (const peer of peers) {
-        await env.sleep(250);
-        env.net.send(peer, { vector: [...received] });
-        for (let next = held[0]; next && next.until <= env.now(); next = held[0]) {
-          held.shift();
-          show(next.write);
-        }
+        await this.#env.sleep(GOSSIP_INTERVAL);
+        this.#env.net.send(peer, { vector: this.#received });
+        const dueCount = this.#held.filter(({ until }) => until <= this.#env.now()).length;
+        for (const { write } of this.#held.splice(0, dueCount)) this.#show(write);
       }
     }
-  });
-
-  const canServe = (token: Token): boolean => token === null || covers(shown, token as Vector);
-  return {
-    read: (query, token) =>
-      canServe(token) ? { found: copy.find(query), token: [...shown] } : 'not-yet',
-    write(change, token) {
-      if (!canServe(token)) return 'not-yet';
-      const number = (shown[me] ?? 0) + 1;
-      const ends = copy.findSuperseded(change);
-      const write = { origin: me, number, change, ends, after: [...shown] };
-      note(write);
-      show(write);
-      return { token: [...shown] };
-    },
-  };
+  }
 }
 
-export const start: Start = (env, { replicas }) => createReplica(env, replicas);
+export const start: Start = (env, { replicas }) => new LateReplica(env, replicas);
