@@ -2,13 +2,16 @@ import type { EventOf, Millis, NodeId, TraceEvent } from '#harness';
 import type { Change, Key } from '../../../../labs/lab6-gossip/types.ts';
 import { median } from '../../../kit/values.ts';
 import { isReadAnswer } from './answer-forms.ts';
-import { argumentsOf, type CallArguments } from './calls.ts';
+import { argumentsOf } from './calls.ts';
 
 /** Notes that start and stop traffic counting. Saved failures store them, so don't reword them. */
 export const COUNT_BEGINS = 'from now on, messages and bytes are counted';
 export const COUNT_ENDS = 'the count of messages and bytes ends';
 /** The meter stops at this trace note, so the final check doesn't add to the costs. */
 export const FINAL_CHECK_BEGINS = 'The final check begins.';
+
+/** How long a scenario pauses between two reads, once it has waited this long for a value. */
+export const findPollInterval = (waited: Millis): Millis => (waited < 3000 ? 20 : 200);
 
 /** Messages and bytes per write, and delays in ms. Costs that weren't measured are omitted. */
 export type GossipCosts = {
@@ -23,6 +26,11 @@ type Add = {
   readonly confirmed: EventOf<'return'>;
   /** The running replicas on which no read has returned this add yet. Set only for timed adds. */
   readonly waitsFor: Set<NodeId> | undefined;
+  /**
+   * When a scenario that polls would have finished its reads so far. A saved failure repeats each
+   * read at its recorded time, which is later than this if the program has become faster.
+   */
+  polledUntil: Millis;
 };
 
 /**
@@ -48,7 +56,7 @@ export class CostMeter {
   isStopped = false;
   #count: 'not begun' | 'running' | 'ended' = 'not begun';
   readonly #up = new Set<NodeId>();
-  readonly #open = new Map<number, CallArguments>();
+  readonly #open = new Map<number, EventOf<'invoke'>>();
   readonly #adds = new Map<Key, Add[]>();
 
   get costs(): GossipCosts {
@@ -81,7 +89,7 @@ export class CostMeter {
         return this.#forget(event.node);
       case 'invoke':
         if (this.#count === 'running' && event.method === 'write') this.traffic.writes++;
-        return void this.#open.set(event.call, argumentsOf(event));
+        return void this.#open.set(event.call, event);
       case 'return':
         return this.#observeAnswer(event);
     }
@@ -101,24 +109,31 @@ export class CostMeter {
 
   #observeAnswer(event: EventOf<'return'>): void {
     const { call, node, at, value } = event;
-    const [request, , isTimed] = this.#open.get(call) ?? [];
+    const invoked = this.#open.get(call);
     this.#open.delete(call);
-    if (!request || value === 'not-yet') return;
+    if (!invoked || value === 'not-yet') return;
+    const [request, , isTimed] = argumentsOf(invoked);
+    if (!request) return;
     const adds = this.#adds.get(request.key) ?? [];
     if ('kind' in request) {
       const waitsFor = isTimed ? new Set(this.#up) : undefined;
       // After a remove, a missing value no longer implies that the add is delayed.
       const kept =
-        request.kind === 'add' ? [...adds, { change: request, confirmed: event, waitsFor }] : [];
+        request.kind === 'add'
+          ? [...adds, { change: request, confirmed: event, waitsFor, polledUntil: at }]
+          : [];
       return void this.#adds.set(request.key, kept);
     }
     if (!isReadAnswer(value, request) || value === 'not-yet' || typeof value.found === 'number')
       return;
     for (const add of adds) {
       const isShown = value.found.includes(add.change.value);
+      if (isShown) add.polledUntil += at - (invoked.waitsSince ?? invoked.at);
+      else add.polledUntil = at + findPollInterval(at - add.confirmed.at);
+
       const isLast = isShown && add.waitsFor?.delete(node) === true && add.waitsFor.size === 0;
       if (isShown && !isLast) continue;
-      const ms = Math.round((at - add.confirmed.at) * 1000) / 1000;
+      const ms = Math.round((Math.min(at, add.polledUntil) - add.confirmed.at) * 1000) / 1000;
       const delay = { add, read: event, isShown, ms };
       if (isLast) this.delays.push(delay);
       if (delay.ms > (this.longest?.ms ?? -1)) this.longest = delay;

@@ -19,7 +19,8 @@ function delayAdds(limits: GossipCosts, delays: readonly number[]): HandWrittenS
     const query = { type: 'cart', key: `cart${i}` } as const;
     run.write('n1', add('tea', query.key), { isTimed: true }).tell('n1', 'n2').tell('n1', 'n3');
     run.read('n1', query, ['tea']).read('n2', query, ['tea']);
-    run.wait(ms - 3).read('n3', query, ['tea']);
+    run.wait(ms - 14).read('n3', query, []);
+    run.wait(10).read('n3', query, ['tea']);
   }
   return run;
 }
@@ -38,6 +39,13 @@ test.each<[GossipCosts, string[]]>([
   [{ longest: 899 }, ['visible-soon']],
 ])('with limits %j, delays of 900, 100 and 200 ms violate %j', (limits, rules) => {
   expect(delayAdds(limits, [900, 100, 200]).brokenRules).toEqual(rules);
+});
+
+test('a timed add is not late just because a replayed read is late', () => {
+  const run = new HandWrittenStore({ median: 100, longest: 100 });
+  run.write('n1', add('tea'), { isTimed: true }).tell('n1', 'n2').tell('n1', 'n3');
+  run.read('n1', CART, ['tea']).read('n2', CART, ['tea']);
+  expect(run.wait(600).read('n3', CART, ['tea']).brokenRules).toEqual([]);
 });
 
 const addUntimed = (): HandWrittenStore =>

@@ -14,6 +14,7 @@ import { hasFinalCheck, lastStepOf, type Scenario } from '../../../kit/scenario.
 import { Story } from '../../../kit/story.ts';
 import { isReadAnswer } from '../rules/answer-forms.ts';
 import { toQuery, type CallArguments } from '../rules/calls.ts';
+import { findPollInterval } from '../rules/cost-meter.ts';
 import { createReplicaBoot } from './boot.ts';
 
 /** `cut-off`: the replica was down, or crashed before it answered. */
@@ -215,7 +216,7 @@ export class GossipStory extends Story {
     while (!(await isReady())) {
       const waited = this.now() - since;
       if (waited > PATIENCE) return false;
-      await this.sleep(waited < 3000 ? 20 : 200);
+      await this.sleep(findPollInterval(waited));
     }
     return true;
   }
