@@ -63,6 +63,34 @@ describe('a cell is read as it is shown', () => {
     ]);
   });
 
+  test('if a table or a conditional format gives a predefined ID a new meaning', async () => {
+    const rows = [[14, 9, '0000'].map((format, i) => ({ value: i === 0 ? DAY : 7, format }))];
+    const files = writeWorkbookFiles([{ rows }]);
+    const formats = [
+      '<numFmt numFmtId="14" formatCode="0.00%"/>',
+      '<numFmt numFmtId="9" formatCode="0"/>',
+    ];
+    const dxfs = `<dxfs>${formats.map((format) => `<dxf>${format}</dxf>`).join('')}</dxfs>`;
+    const styles = files['xl/styles.xml'].replace('</styleSheet>', `${dxfs}$&`);
+    expect(await readCells({ ...files, 'xl/styles.xml': styles })).toEqual([
+      ['2027-03-04', '700%', '0007'],
+    ]);
+  });
+
+  test.each([
+    ['hidden', 'second'],
+    ['veryHidden', 'second'],
+    ['show', 'first'],
+    ['', 'first'],
+  ])('if the first tab has state="%s", in the %s tab', async (state, tab) => {
+    const createRows = (name) => [
+      ['Login', 'Tab'],
+      ['ada', name],
+    ];
+    const tabs = [{ rows: createRows('first'), state }, { rows: createRows('second') }];
+    expect(await readCells(writeWorkbookFiles(tabs))).toEqual(createRows(tab));
+  });
+
   test('in a 1904 workbook that LibreOffice saved', async () => {
     const { lines } = await readSheet(path.join(import.meta.dirname, 'libreoffice.xlsx'));
     expect(lines.map(({ cells }) => cells)).toEqual([
