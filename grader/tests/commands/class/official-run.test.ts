@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { Course } from '../../support/cli/bad-input/course.ts';
+import { writeFiles } from '../../support/temp-folder.ts';
 
 const course = new Course().useOneHost();
 const run = (line: string) => course.run(`class ${line} --out grades.csv`.split(' '));
@@ -33,6 +34,32 @@ test("the run has the table's seeds, needs no export, and changes no grade", asy
   expect(out).not.toContain('may differ');
   expect(course.read('grades.ledger.json')).toBe(ledger);
   expect(fs.existsSync(course.path('.grades/salt'))).toBe(false);
+});
+
+test.each([
+  ['claim', "shows: 'claim'"],
+  ['nothing', "showsFor: { secret: 'nothing' }"],
+])("the instructor sees a failure that the student's report hides (%s)", async (name, setting) => {
+  writeFiles(course.path(name), {
+    'lab.ts': `export default { lab: 'lab1', parts: { A: ['secret'] }, ${setting} };`,
+    'scenarios/secret.ts': `import { expect } from 'vitest';
+      export default { title: 'a call succeeds.', steps: ['A1'], points: 1, seeds: 1,
+        async run(story) {
+          story.addGivenBank();
+          story.addClients(['c1']);
+          await story.balance('c1');
+          expect(1, 'the hidden reason').toBe(2);
+        } };`,
+  });
+  const command = ['class', 'other', 'lab1', '--out', `${name}.csv`];
+  await course.run([...command, '--suites', name, '--reports', `${name}-reports`]);
+  const { out } = await course.run([...command, '--student', 'ada', '--open']);
+  expect(out).toContain('the hidden reason');
+
+  await course.run([...command, '--student', 'ada']);
+  const report = course.read(`${name}-reports/ada/${name}.txt`);
+  expect(report).toContain('0/1');
+  expect(report).not.toContain('the hidden reason');
 });
 
 test.each([
