@@ -2,7 +2,7 @@
 import type { Ledger, LedgerEntry, StudentRecord } from '../ledger/ledger.ts';
 import { isSameCell } from '../tables/cells.ts';
 import { isPlaceholder } from '../tables/statuses.ts';
-import { composeCell } from './manual-grades.ts';
+import { composeCell, hasWithdrawnScore } from './manual-grades.ts';
 
 export type ChangedGrade = {
   readonly label: string;
@@ -14,7 +14,7 @@ export type ChangedGrade = {
 };
 
 function readGrade(record: StudentRecord | undefined, key: string): string {
-  const cell = record ? composeCell(record, key) : '';
+  const cell = record && !hasWithdrawnScore(record, key) ? composeCell(record, key) : '';
   return isPlaceholder(cell) ? '' : cell;
 }
 

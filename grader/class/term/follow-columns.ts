@@ -59,6 +59,7 @@ function renameInRecord(record: StudentRecord, rename: (key: string) => string):
   record.writtenScores = move(record.writtenScores);
   record.overwritten &&= move(record.overwritten);
   record.reportedConflicts &&= move(record.reportedConflicts);
+  record.askedValues &&= move(record.askedValues);
   record.formerColumns &&= record.formerColumns.map(rename);
   const renameSuspended = (labAndKey: string): string => labAndKey.replace(/(?<= ).*/s, rename);
   record.suspendedEdits &&= move(record.suspendedEdits, renameSuspended);

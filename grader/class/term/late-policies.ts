@@ -29,7 +29,8 @@ function assertOneValue(flag: 'due' | 'late', policies: readonly LatePolicy[], w
   if (values.size < 2) return;
   throw new UsageError(
     `${who} has no --${flag} yet, and this column has used several: ${[...values].join(', ')}. ` +
-      `Pass the --${flag} that applies to this download.`,
+      `To set it for this student alone, pass --${flag} with --student. Without --student, it ` +
+      `replaces the --${flag} of everyone in the download.`,
   );
 }
 

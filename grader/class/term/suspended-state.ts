@@ -9,10 +9,11 @@ const CELL_FIELDS = ['rosterRow', 'overwritten', 'reportedConflicts'] as const;
 /** Returns the first word of a grade item's labels. Before 1.6.0, it was the ID of the lab. */
 export const toOwner = (name: string): string => `#${encodeURIComponent(name)}`;
 
-/** Forgets which of a cell's gradebook values the instructor has overwritten or accepted. */
+/** Forgets which of a cell's gradebook values the instructor has reviewed or overwritten. */
 export function forgetConflicts(record: StudentRecord, key: string): void {
   delete record.overwritten?.[key];
   delete record.reportedConflicts?.[key];
+  delete record.askedValues?.[key];
 }
 
 export function suspendCell(record: StudentRecord, owner: string, key: string): void {

@@ -6,6 +6,8 @@ import { listHiddenItems } from './move-grades.ts';
 export type RowSnapshot = Pick<StudentRecord, 'rosterRow' | 'manualEdits' | 'writtenScores'> & {
   /** The student's row in the previous table, with any edits. Undefined if it had no such row. */
   readonly cells: Cells | undefined;
+  /** The same row as the previous run wrote it, without the edits since. */
+  readonly uneditedCells: Cells | undefined;
   readonly overwritten: Cells;
   readonly grades: readonly Pick<SavedGrade, 'gradeItem' | 'lab' | 'columnKey' | 'score'>[];
 };
@@ -20,9 +22,14 @@ export type TableSnapshot = {
 };
 
 /** Call after reading the instructor's edits, and before anything else changes the ledger. */
-export function takeSnapshot(ledger: Ledger, hasTable: boolean): TableSnapshot {
+export function takeSnapshot(
+  ledger: Ledger,
+  hasTable: boolean,
+  uneditedRows: ReadonlyMap<StudentRecord, Cells>,
+): TableSnapshot {
   const copy = (record: StudentRecord): RowSnapshot => ({
     cells: hasTable && Object.keys(record.savedRow).length > 0 ? { ...record.savedRow } : undefined,
+    uneditedCells: uneditedRows.get(record),
     rosterRow: { ...record.rosterRow },
     manualEdits: { ...record.manualEdits },
     writtenScores: structuredClone(record.writtenScores),

@@ -65,8 +65,7 @@ test.each([
   ['6', {}, '6'],
   ['EX', {}, 'EX'],
   ['7', { manualEdits: { lab1: '3' } }, '3'],
-  ['7', { grades: [] }, ''],
-  ['7', { grades: [], formerColumns: ['lab1'] }, '7'],
+  ['7', { grades: [] }, '7'],
 ])('gradebook value "%s" with %j produces the cell "%s"', (given, more, cell) =>
   expect(composeCell(createRecord(given, more), 'lab1')).toBe(cell),
 );

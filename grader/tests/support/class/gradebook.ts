@@ -116,13 +116,17 @@ export class Gradebook {
       );
   }
 
-  /** Imports a table that was made from an export of `columns`. Empty cells change nothing. */
+  /**
+   * Imports a table that was made from an export of `columns`. On Canvas, an empty cell clears the
+   * grade. Elsewhere, it changes nothing.
+   */
   import(table: Table, columns: readonly Column[] = this.columns): void {
     const grades = this.readGrades(table, columns);
     for (const [row, login] of this.#logins.entries())
       for (const [i, { cells }] of columns.entries()) {
         const cell = grades[row]?.[i] ?? '';
         if (cell !== '') cells[login] = Number.isNaN(Number(cell)) ? cell : Number(cell).toFixed(2);
+        else if (this.platform === 'Canvas') delete cells[login];
       }
   }
 }
