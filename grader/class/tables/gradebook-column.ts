@@ -3,6 +3,7 @@ import { formatCell, isFormula } from '../../formats/csv.ts';
 import { UsageError } from '../../util/usage-error.ts';
 import type { CsvLine } from './csv.ts';
 import { isPointsPossible, type Roster } from './roster.ts';
+import { countKnownHeaders } from './roster-columns.ts';
 import { quote } from '../../uploads/submission/items.ts';
 import { encodeText } from '../../util/decode-text.ts';
 
@@ -75,9 +76,14 @@ function findOnlyColumn({ header, file }: Roster, typed: string): number {
 }
 
 /** Whether the column holds names or IDs, and has one for every student. */
-const identifiesStudents = ({ columns, rows }: Roster, column: number): boolean =>
-  [...columns.ids, ...columns.names.flat()].includes(column) &&
-  rows.every((row) => isPointsPossible(row) || row[column]?.trim() || !row[0]);
+function identifiesStudents({ header, columns, rows }: Roster, column: number): boolean {
+  // Grades such as `EX` can look like names, so trust that guess only if the roster has no IDs.
+  const canBeName = columns.ids.length === 0 || countKnownHeaders([header[column] ?? '']) > 0;
+  return (
+    [...columns.ids, ...(canBeName ? columns.names.flat() : [])].includes(column) &&
+    rows.every((row) => isPointsPossible(row) || row[column]?.trim() || !row[0])
+  );
+}
 
 /** Returns the index of the one grade column that matches `typed`. @throws UsageError */
 export function findGradebookColumn(roster: Roster, typed: string): number {
