@@ -119,6 +119,15 @@ describe('a download that has only the last attempts', () => {
     expect(await term.grade()).toEqual(question);
   });
 
+  test('needs review even if the penalty is still unknown', async () => {
+    const term = new CanvasTerm();
+    term.submit('ada', 70);
+    term.submit('cy', 70, 'LATE_');
+    expect(await term.grade({ ...POLICY, late: '10%/day' })).toEqual(question);
+    term.decide(`,cy,from Canvas,lab1,,,${LATE}`);
+    expect([(await term.grade()).code, term.grades]).toEqual([0, '70,,56,']);
+  });
+
   test('needs review if it has no on-time work', async () => {
     const term = new CanvasTerm();
     term.submit('cy', 70, 'LATE_');
