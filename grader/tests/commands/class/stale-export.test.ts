@@ -120,6 +120,17 @@ describe("an export that lacks the last table's grades", () => {
     expect(await term.grade()).toEqual(lacks('Bert'));
   });
 
+  test("needs no review for an undone run's scores, even if one was once overwritten", async () => {
+    const term = await startCanvasTerm();
+    term.cells.dee = '0';
+    term.submit('dee', 70, 'LATE_');
+    await term.grade();
+    await term.grade({ overwrite: true });
+    expect([(await term.grade({ late: '100%' })).code, term.grades]).toEqual([0, '70,30,0,0']);
+    await undo(term);
+    expect([(await term.grade()).code, term.grades]).toEqual([0, '70,30,56,56']);
+  });
+
   test("needs no review for a TA's grade, or for clearing it again", async () => {
     const term = await startCanvasTerm();
     term.cells.bert = '50';
