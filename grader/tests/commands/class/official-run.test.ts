@@ -47,19 +47,20 @@ test.each([
         async run(story) {
           story.addGivenBank();
           story.addClients(['c1']);
-          await story.balance('c1');
-          expect(1, 'the hidden reason').toBe(2);
+          expect((await story.balance('c1')).status).toBe('ok');
         } };`,
   });
-  const command = ['class', 'other', 'lab1', '--out', `${name}.csv`];
+  const command = ['class', 'in', 'lab1', '--out', `${name}.csv`];
   await course.run([...command, '--suites', name, '--reports', `${name}-reports`]);
   const { out } = await course.run([...command, '--student', 'ada', '--open']);
-  expect(out).toContain('the hidden reason');
+  const [failure] = fs.globSync(`.grades/suites/${name}*/**/secret.json`, { cwd: course.folder });
+  expect(failure, out).toBeDefined();
+  const { rule } = JSON.parse(course.read(failure));
+  expect(out).toContain(rule);
 
   await course.run([...command, '--student', 'ada']);
   const report = course.read(`${name}-reports/ada/${name}.txt`);
-  expect(report).toContain('0/1');
-  expect(report).not.toContain('the hidden reason');
+  expect(report).not.toContain(rule);
 });
 
 test.each([
