@@ -1,4 +1,4 @@
-/** Asks about the gradebook values that block scores. `--overwrite` replaces only what was asked. */
+/** Asks about the gradebook values that block scores, and replaces them for `--overwrite`. */
 import { isEarlyZero } from '../../../class/audit/audit-cells.ts';
 import type { AuditedCell } from '../../../class/audit/read-cells.ts';
 import type { Ledger } from '../../../class/ledger/ledger.ts';
@@ -34,7 +34,8 @@ export function askAboutBlocked(
       'To replace all of these numbers, rerun the command with --overwrite.',
     "To replace one value, grade that student's download with --overwrite --student LOGIN.",
     hasZeros &&
-      `To keep a zero for missing work, add a row with "to 0" under "points" to ${named.decisions}.`,
+      'To keep a zero for missing work, add a row with "to 0" under "points" to ' +
+        `${named.decisions}.`,
     !blocked.every(isEarlyZero) &&
       `To keep ${hasZeros ? 'the other' : 'these'} values, rerun the command without --overwrite.`,
     !blocked.every(isNumeric) &&

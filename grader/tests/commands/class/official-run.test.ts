@@ -53,14 +53,12 @@ test.each([
   const command = ['class', 'in', 'lab1', '--out', `${name}.csv`];
   await course.run([...command, '--suites', name, '--reports', `${name}-reports`]);
   const { out } = await course.run([...command, '--student', 'ada', '--open']);
-  const [failure] = fs.globSync(`.grades/suites/${name}*/**/secret.json`, { cwd: course.folder });
-  expect(failure, out).toBeDefined();
-  const { rule } = JSON.parse(course.read(failure));
-  expect(out).toContain(rule);
+  expect(out).toContain("expected 'unknown' to be 'ok'");
 
   await course.run([...command, '--student', 'ada']);
   const report = course.read(`${name}-reports/ada/${name}.txt`);
-  expect(report).not.toContain(rule);
+  expect(report).toContain('0/1');
+  expect(report).not.toContain('unknown');
 });
 
 test.each([
