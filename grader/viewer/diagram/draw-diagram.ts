@@ -4,7 +4,7 @@ import { findMarks, findNodeOf, isQuiet, type MomentRow } from '../run/rows.ts';
 import { colorClass, markMoment, type Drawing, type Highlights } from './drawing.ts';
 import { drawArrow, drawStoppedMessages } from './draw-messages.ts';
 import { drawLandmarks, drawTime, drawLabel } from './draw-texts.ts';
-import { rowCenter, type DiagramLayout } from './layout.ts';
+import { measureRow, rowCenter, rowTop, type DiagramLayout } from './layout.ts';
 import { chooseMark } from './marks.ts';
 import { line, mark, shape, type Shape } from './shapes.ts';
 
@@ -21,10 +21,10 @@ function drawLane(
 ): Shape[] {
   const x = layout.columns.get(node);
   if (x === undefined) return [];
-  const bottom = (last + 1) * layout.rowHeight;
+  const bottom = rowTop(layout, last + 1);
   return selectChanges(changes, first, last).map(({ row, state }, i, all) => {
     const next = all[i + 1];
-    const top = row < first ? first * layout.rowHeight : rowCenter(layout, row);
+    const top = row < first ? rowTop(layout, first) : rowCenter(layout, row);
     return line(`lane ${state}`, [x, top], [x, next ? rowCenter(layout, next.row) : bottom]);
   });
 }
@@ -64,12 +64,14 @@ const MIN_HIGHLIGHT_HEIGHT = 3;
 
 /** Draws the backgrounds of the selected row and the rows that prove the violation. */
 export function drawHighlights(
-  { width, rowHeight }: DiagramLayout,
+  layout: DiagramLayout,
   { proofRows, selectedRow }: Highlights,
 ): Shape[] {
-  const height = Math.max(rowHeight, MIN_HIGHLIGHT_HEIGHT);
-  const drawHighlight = (style: string, row: number): Shape =>
-    shape('rect', { class: `back ${style}`, x: 0, y: row * rowHeight, width, height });
+  const { width } = layout;
+  const drawHighlight = (style: string, row: number): Shape => {
+    const height = Math.max(measureRow(layout, row), MIN_HIGHLIGHT_HEIGHT);
+    return shape('rect', { class: `back ${style}`, x: 0, y: rowTop(layout, row), width, height });
+  };
   return [
     ...[...proofRows].map((row) => drawHighlight('proof', row)),
     drawHighlight('selected', selectedRow),

@@ -2,7 +2,13 @@ import { clipText, formatDuration, wrapText } from '../../../labs/harness/timeli
 import { describeQuiet, describeRow } from '../run/describe-row.ts';
 import { isQuiet, type MomentRow, type Row } from '../run/rows.ts';
 import type { Drawing } from './drawing.ts';
-import { CHARACTER_WIDTH, rowCenter, TIME_WIDTH, type DiagramLayout } from './layout.ts';
+import {
+  CHARACTER_WIDTH,
+  measureRow,
+  rowCenter,
+  TIME_WIDTH,
+  type DiagramLayout,
+} from './layout.ts';
 import { text, type Shape } from './shapes.ts';
 
 /** The offset from the vertical center of a line of text to its baseline. */
@@ -43,12 +49,16 @@ export function wrapLabel(
   return wrapText(`${actor} ${words}`.trim(), room, lines, '…');
 }
 
-function drawWrappedLabel({ run, layout, labels }: Drawing, row: MomentRow, y: number): Shape[] {
+function drawWrappedLabel(
+  { run, layout, labels }: Drawing,
+  row: MomentRow,
+  place: number,
+): Shape[] {
   const { actor, words } = describeRow(run, row, labels);
   const { type = 'note' } = run.moments[row.main]?.event ?? {};
   const lines = wrapLabel(layout, { actor, words }, layout.lines ?? 1);
-  const step = Math.min(LINE_HEIGHT, (layout.rowHeight - MIN_LEADING) / lines.length);
-  const top = y - ((lines.length - 1) * step) / 2;
+  const step = Math.min(LINE_HEIGHT, (measureRow(layout, place) - MIN_LEADING) / lines.length);
+  const top = rowCenter(layout, place) + BASELINE - ((lines.length - 1) * step) / 2;
   const indent = actor === '' ? 0 : actor.length + 1;
   return [
     ...(actor === '' ? [] : [text(`actor wrapped ${type}`, [layout.actors, top], actor)]),
@@ -63,8 +73,8 @@ function drawWrappedLabel({ run, layout, labels }: Drawing, row: MomentRow, y: n
 /** Draws a row's label (the node and what it did), wrapped or truncated to fit. */
 export function drawLabel(drawing: Drawing, row: MomentRow, place: number): Shape[] {
   const { run, layout, labels } = drawing;
+  if (layout.lines !== undefined) return drawWrappedLabel(drawing, row, place);
   const y = rowCenter(layout, place) + BASELINE;
-  if (layout.lines !== undefined) return drawWrappedLabel(drawing, row, y);
   const { actor, words } = describeRow(run, row, labels);
   const { type = 'note' } = run.moments[row.main]?.event ?? {};
   // The layout has no room for the name of a hidden node, whose proof events are still shown.

@@ -4,6 +4,8 @@ import type { NodeId } from '#harness';
 export type DiagramLayout = {
   readonly width: number;
   readonly rowHeight: number;
+  /** If rows differ in height, the top of each row, and then the bottom of the last. */
+  readonly tops?: readonly number[];
   readonly columns: ReadonlyMap<NodeId, number>;
   /** The distance between adjacent columns. */
   readonly gap: number;
@@ -79,6 +81,19 @@ export function packLayout(
   return { ...layout, columns: packed, gap: gap - saved, actors: actors - all, words: words - all };
 }
 
+export type RowHeights = Pick<DiagramLayout, 'rowHeight' | 'tops'>;
+
+/** The y coordinate of a row's top edge. */
+export const rowTop = ({ rowHeight, tops }: RowHeights, row: number): number =>
+  tops?.[row] ?? row * rowHeight;
+
+export const measureRow = (layout: RowHeights, row: number): number =>
+  rowTop(layout, row + 1) - rowTop(layout, row);
+
 /** The y coordinate of a row's center. */
-export const rowCenter = ({ rowHeight }: DiagramLayout, row: number): number =>
-  (row + 0.5) * rowHeight;
+export const rowCenter = (layout: RowHeights, row: number): number =>
+  rowTop(layout, row) + measureRow(layout, row) / 2;
+
+/** Returns the row at a y coordinate. Outside the diagram, that row doesn't exist. */
+export const findRowAt = ({ rowHeight, tops }: RowHeights, y: number): number =>
+  tops ? tops.findLastIndex((top) => top <= y) : Math.floor(y / rowHeight);

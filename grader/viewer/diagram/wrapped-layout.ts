@@ -6,37 +6,34 @@ import type { RunModel } from '../run/run-model.ts';
 import { LINE_HEIGHT, wrapLabel } from './draw-texts.ts';
 import { CHARACTER_WIDTH, createLayout, packLayout, type DiagramLayout } from './layout.ts';
 
-/**
- * The maximum number of lines per label. If a label needs more, we widen the diagram, because one
- * tall label would increase the height of every row.
- */
-const MAX_LINES = 3;
 /** The vertical gap between the labels of adjacent rows. */
 const LEADING = 8;
 /** The minimum label width. Narrower labels would wrap in the middle of words. */
 const MIN_LABEL_CHARS = 16;
 
 /**
- * Creates a layout that never truncates labels. It measures every row, so use it for short runs.
+ * Creates a layout that never truncates labels: each row is as tall as its label needs. It measures
+ * every row, so use it for short runs.
  */
 export function createWrappedLayout(
   run: RunModel,
   labels: TimelineLabels,
   width: number,
 ): DiagramLayout {
-  const texts = run.rows.flatMap((row) => (isQuiet(row) ? [] : describeRow(run, row, labels)));
-  const countLines = (layout: DiagramLayout): number =>
-    layout.width - layout.actors < MIN_LABEL_CHARS * CHARACTER_WIDTH
-      ? Infinity
-      : texts.reduce((most, one) => Math.max(most, wrapLabel(layout, one, Infinity).length), 1);
+  const texts = run.rows.map((row) => (isQuiet(row) ? undefined : describeRow(run, row, labels)));
   const plain = createLayout(run.nodes, width, LINE_HEIGHT + LEADING);
   const room = (width - plain.words) / CHARACTER_WIDTH;
-  if (texts.every(({ words }) => textWidth(words) <= room)) return plain;
-  let layout = packLayout(plain);
-  while (countLines(layout) > MAX_LINES)
-    layout = { ...layout, width: layout.width + 4 * CHARACTER_WIDTH };
-  const lines = countLines(layout);
-  return { ...layout, lines, rowHeight: lines * LINE_HEIGHT + LEADING };
+  if (texts.every((text) => textWidth(text?.words ?? '') <= room)) return plain;
+
+  const packed = packLayout(plain);
+  const minWidth = Math.ceil(packed.actors + MIN_LABEL_CHARS * CHARACTER_WIDTH);
+  const layout = { ...packed, width: Math.max(width, minWidth), lines: Infinity };
+  const tops = [0];
+  for (const text of texts) {
+    const lines = text ? wrapLabel(layout, text, Infinity).length : 1;
+    tops.push((tops.at(-1) ?? 0) + lines * LINE_HEIGHT + LEADING);
+  }
+  return { ...layout, tops };
 }
 
 /** Label width is estimated from this many rows at the end of the run. */

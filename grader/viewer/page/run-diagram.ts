@@ -2,7 +2,13 @@ import type { NodeId } from '#harness';
 import { drawHighlights, drawRows } from '../diagram/draw-diagram.ts';
 import { drawOverview, MIN_ROW_HEIGHT } from '../diagram/draw-overview.ts';
 import type { Drawing, Highlights } from '../diagram/drawing.ts';
-import { CHARACTER_WIDTH, createLayout, type DiagramLayout } from '../diagram/layout.ts';
+import {
+  CHARACTER_WIDTH,
+  createLayout,
+  findRowAt,
+  rowTop,
+  type DiagramLayout,
+} from '../diagram/layout.ts';
 import { shape } from '../diagram/shapes.ts';
 import { BOTTOM, diagramHeight, findVisibleRows, revealRow } from '../diagram/viewport.ts';
 import { html, toSvg } from './dom.ts';
@@ -67,9 +73,9 @@ export class RunDiagram {
     this.element.append(this.#events.element, this.#heads, this.#space);
     this.element.addEventListener('scroll', () => this.#scroll(), { passive: true });
     this.#space.addEventListener('click', (event) => {
-      const { rowHeight = 1 } = this.#drawing?.layout ?? {};
+      if (!this.#drawing) return;
       const top = this.#space.getBoundingClientRect().top;
-      onPick(Math.floor((event.clientY - top) / rowHeight));
+      onPick(findRowAt(this.#drawing.layout, event.clientY - top));
     });
     new ResizeObserver(([size]) => {
       if (!size) return;
@@ -94,7 +100,7 @@ export class RunDiagram {
     // Stay at the top until the height is known. The selected row then scrolls in from the bottom,
     // so the events leading up to it are visible.
     const row = this.#height > 0 ? highlights.selectedRow : 0;
-    const top = revealRow(this.#viewport, rowHeight, run.rows.length, row);
+    const top = revealRow(this.#viewport, wanted, run.rows.length, row);
     const isMoved = top !== this.#top;
     this.#top = top;
     this.#drawMissing();
@@ -118,7 +124,7 @@ export class RunDiagram {
     const { run, layout } = drawing;
     this.#drawing = drawing;
     this.#drawn = [0, -1];
-    this.#space.style.height = `${diagramHeight(layout.rowHeight, run.rows.length)}px`;
+    this.#space.style.height = `${diagramHeight(layout, run.rows.length)}px`;
     this.#space.style.minWidth = this.#heads.style.minWidth =
       layout.width > this.#width && this.#width > 0 ? `${layout.width}px` : '';
     const longest = Math.max(...run.nodes.map(({ length }) => length));
@@ -149,7 +155,7 @@ export class RunDiagram {
   #drawMissing(): boolean {
     if (!this.#drawing) return false;
     const { layout, run } = this.#drawing;
-    const [first, last] = findVisibleRows(this.#viewport, layout.rowHeight, run.rows.length);
+    const [first, last] = findVisibleRows(this.#viewport, layout, run.rows.length);
     if (first >= this.#drawn[0] && last <= this.#drawn[1]) return false;
     this.#draw(SPARE_ROWS);
     return true;
@@ -159,13 +165,14 @@ export class RunDiagram {
     if (!this.#drawing) return;
     const { layout, run } = this.#drawing;
     const { rowHeight, width } = layout;
-    this.#drawn = findVisibleRows(this.#viewport, rowHeight, run.rows.length, spare);
+    this.#drawn = findVisibleRows(this.#viewport, layout, run.rows.length, spare);
     const [first, last] = this.#drawn;
-    const height = (last - first + 1) * rowHeight + BOTTOM;
-    this.#canvas.setAttribute('viewBox', `0 ${first * rowHeight} ${width} ${height}`);
+    const top = rowTop(layout, first);
+    const height = rowTop(layout, last + 1) - top + BOTTOM;
+    this.#canvas.setAttribute('viewBox', `0 ${top} ${width} ${height}`);
     this.#canvas.setAttribute('width', String(width));
     this.#canvas.setAttribute('height', String(height));
-    this.#canvas.style.top = `${first * rowHeight}px`;
+    this.#canvas.style.top = `${top}px`;
     const isOverview = rowHeight < MIN_ROW_HEIGHT;
     const shapes = isOverview ? drawOverview(this.#drawing) : drawRows(this.#drawing, first, last);
     this.#rows.replaceChildren(...shapes.map(toSvg));

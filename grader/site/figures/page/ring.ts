@@ -40,8 +40,14 @@ const findBetween = ([x0, y0]: Point, [x1, y1]: Point, part: number): Point => [
 
 const toStyle = ([x, y]: Point) => ({ left: `${x}%`, top: `${y}%` });
 
-function put(element: HTMLElement, point: Point): HTMLElement {
-  Object.assign(element.style, toStyle(point));
+/**
+ * Centers an element on a point, but moves it inward if it would stick out of the picture.
+ * @param offset a further shift, as percentages of the element's own size
+ */
+function put(element: HTMLElement, point: Point, [right, down]: Point = [0, 0]): HTMLElement {
+  const [x] = point;
+  const translate = `clamp(${-x}cqw, ${right - 50}%, ${100 - x}cqw - 100%) ${down - 50}%`;
+  Object.assign(element.style, toStyle(point), { translate });
   return element;
 }
 
@@ -172,7 +178,6 @@ export class Ring {
     const below = isPair ? -Math.sign(dx) : Number(isLevel);
     const right = aside + place * (isPair ? Math.sign(dx) * 105 : 6);
     const down = below * 85 - (isPair ? 0 : place * (isOnLink ? 105 : 60));
-    letter.style.translate = `${right - 50}% ${down - 50}%`;
-    return put(letter, [x, y]);
+    return put(letter, [x, y], [right, down]);
   }
 }
