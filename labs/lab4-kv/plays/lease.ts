@@ -1,5 +1,5 @@
 /** Note 18: a leader that trusts its clock. These two servers have no log, and no elections. */
-import type { Env, Millis, NodeId } from '#harness';
+import type { Env, Millis, NodeApi, NodeId } from '#harness';
 import type { Play } from '#kit';
 import type { KvStory } from '#kit/lab4';
 import type { KvProtocol, Value } from '../types.ts';
@@ -10,7 +10,7 @@ const LEASE: Millis = 100;
 
 // #region lease
 /** Answers from its local copy during a lease that it times with its own clock. */
-function leaseServer(env: Env<KvProtocol>, copy: Value, begins: Millis, ends: Millis): void {
+function leaseServer(env: Env<KvProtocol>, copy: Value, begins: Millis, ends: Millis): NodeApi {
   let x = copy;
   env.rpc.handle('ClientRequest', ({ operation }) => {
     if (env.now() < begins || env.now() >= ends) return { status: 'not-leader' };
@@ -18,6 +18,15 @@ function leaseServer(env: Env<KvProtocol>, copy: Value, begins: Millis, ends: Mi
     if (operation.op === 'put') x = operation.value;
     return { status: 'ok', answer };
   });
+  const period = ends === Infinity ? `from ${begins} ms on` : `from ${begins} to ${ends} ms`;
+  return {
+    // The note's figure shows this on the server's card.
+    showState: () => ({
+      data: `x = ${x?.replace(/\.$/, '') ?? 'nothing'}`,
+      lease: period,
+      'own clock, when last active': `${env.now()} ms`,
+    }),
+  };
 }
 // #endregion lease
 
@@ -54,11 +63,8 @@ const lease = definePlay({
   },
 });
 
-function startServer(story: KvStory, id: NodeId, serve: (env: Env<KvProtocol>) => void): void {
-  story.world.addNode(id, (env) => {
-    serve(env as unknown as Env<KvProtocol>);
-    return {};
-  });
+function startServer(story: KvStory, id: NodeId, serve: (env: Env<KvProtocol>) => NodeApi): void {
+  story.world.addNode(id, (env) => serve(env as unknown as Env<KvProtocol>));
   story.world.startNode(id);
 }
 

@@ -1,5 +1,5 @@
 /** Note 20: a single-server database with snapshot isolation, and three withdrawals. */
-import type { Env, NodeId, RpcMessage, TraceEvent } from '#harness';
+import type { Env, NodeApi, NodeId, RpcMessage, TraceEvent } from '#harness';
 import type { Play } from '#kit';
 import { definePlay, startProgram } from './define.ts';
 
@@ -19,7 +19,7 @@ const AMOUNT = 80;
 /** The account from which each client withdraws. */
 const WITHDRAWALS: Record<NodeId, Account> = { c1: 'a', c2: 'b', c3: 'a' };
 
-function runDatabase(env: Env<Database>): void {
+function runDatabase(env: Env<Database>): NodeApi {
   /** Every committed write, oldest first. A write's commit timestamp is its index plus 1. */
   const versions: { key: Account; value: number }[] = [];
   const readAt = (timestamp: number, key: Account): number =>
@@ -35,6 +35,15 @@ function runDatabase(env: Env<Database>): void {
     env.trace(`a=${readAt(now, 'a')} b=${readAt(now, 'b')}`);
     return 'committed';
   });
+  return {
+    // The note's figure shows this on the database's card.
+    showState: () => ({
+      'at timestamp 0': `a=${readAt(0, 'a')} b=${readAt(0, 'b')}`,
+      ...Object.fromEntries(
+        versions.map(({ key, value }, i) => [`at timestamp ${i + 1}`, `${key}=${value}`]),
+      ),
+    }),
+  };
 }
 
 /** Withdraws from one account, provided that the two accounts together cover the amount. */

@@ -1,6 +1,7 @@
 /** Asks a figure's running nodes what they hold, because their events can't establish that. */
-import { copyPlain, type NodeId, type TraceEvent, type WorldOptions } from '#harness';
+import { copyPlain, type NodeId, type TraceEvent, type World, type WorldOptions } from '#harness';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
+import { isFields } from '../../../kit/values.ts';
 import type { CallNode, Inspector, Reading, StateCard } from '../../../viewer/lab-view.ts';
 
 /** What a node answered, from the event with this index on. */
@@ -22,12 +23,23 @@ const createCaller =
     }
   };
 
+/** A play's own program can have a `showState` method, which returns a text for each line. */
+function readOwnState(call: CallNode): Reading {
+  const state = call('showState');
+  if (!isFields(state)) return {};
+  const lines = Object.entries(state).flatMap(([name, text]) =>
+    typeof text === 'string' ? { name, chips: [{ text }] } : [],
+  );
+  return { lines };
+}
+
 export class NodeReader {
   readonly readings: NodeReading[] = [];
   readonly #inspector: Inspector;
   readonly #nodes: NodeId[] = [];
   readonly #callers = new Map<NodeId, CallNode>();
   readonly #latest = new Map<NodeId, string>();
+  #world: World | undefined;
   #turn: { readonly node: NodeId; readonly event: number } | undefined;
   #eventCount = 0;
 
@@ -57,6 +69,11 @@ export class NodeReader {
     };
   }
 
+  /** Lets the reader reach the nodes that a play adds itself, which don't run the lab's program. */
+  enter(world: World): void {
+    this.#world = world;
+  }
+
   /** Call this for each event that the figure shows. */
   observe(event: TraceEvent): void {
     this.#inspector.observe(event);
@@ -69,9 +86,12 @@ export class NodeReader {
 
   #endTurn(): void {
     const turn = this.#turn;
-    const call = turn && this.#callers.get(turn.node);
     this.#turn = undefined;
+    if (!turn) return;
+    const call = this.#callers.get(turn.node);
+    const api = this.#world?.nodes.get(turn.node)?.life?.api;
     if (call) this.#add(turn, this.#inspector.inspect(turn.node, call));
+    else if (api) this.#add(turn, readOwnState(createCaller(api)));
   }
 
   #add(place: Pick<NodeReading, 'node' | 'event'>, reading: Reading): void {

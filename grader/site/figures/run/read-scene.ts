@@ -100,9 +100,13 @@ export function readScene(
       const color = run.colors[run.moments.findIndex(({ event }) => event === flight.send)];
       return { ...flight, ...labelMessage(describe(flight.send.message)), color };
     });
+  // A lab's view has no card for a node that runs a play's own program.
+  const blankCards = run.nodes
+    .filter((node) => !cards.some(({ card }) => card.node === node))
+    .map((node): StateCard => ({ node, title: node, summary: '', lines: [] }));
   return {
     nodes: run.nodes,
-    cards: cards.map(({ card }) =>
+    cards: [...cards.map(({ card }) => card), ...blankCards].map((card) =>
       expandChips(addPrint(addReading(card, shownRun.readings, place), past)),
     ),
     stopped: new Map(

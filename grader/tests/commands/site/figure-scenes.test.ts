@@ -37,11 +37,22 @@ test.each([
   ['lab1', 'second-answer', 'c1', 'calls', expect.stringContaining('status: declined')],
   ['lab3', 'late-vote', 'n1', 'last printed', 'I lead term 2'],
   ['lab4', 'asked-twice', 'n2', 'data', 'x = v1.v1'],
+  ['lab4', 'lease', 'n1', 'lease', 'from 0 to 100 ms'],
+  ['lab4', 'lease', 'n2', 'data', 'x = v2'],
+  ['lab5', 'two-phases', 'g1', 'confirmed lock', 'a for c1#1'],
+  ['lab5', 'old-lock', 'g2', 'confirmed lock', 'b for c2#1'],
+  ['lab5', 'write-skew', 'db', 'at timestamp 2', 'b=-30'],
+  ['lab5', 'write-skew', 'c3', 'last printed', 'read a=50 b=50'],
   ['lab5', 'too-late', 'g1', 'data of shard 0', 'a = v1.v2'],
   ['lab5', 'old-friend', 'g2', 'confirmed delete', '0 for 3'],
 ])('in %s, %s shows what its note discusses', async (lab, play, node, name, text) => {
   const scenes = await listScenes(lab, play);
   expect(scenes.flatMap((scene) => readLine(scene, node, name) ?? [])).toContainEqual(text);
+});
+
+test('a lock leaves the card when its transaction is decided', async () => {
+  const scenes = await listScenes('lab5', 'two-phases');
+  expect(readLine(scenes.at(-1), 'g1', 'confirmed lock')).toBeUndefined();
 });
 
 test('a node with methods of its own is not called a client', async () => {
