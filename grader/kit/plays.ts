@@ -21,6 +21,10 @@ export type Play = {
   readonly answer: string;
   /** Shown instead of `answer` if no rule is violated. */
   readonly answerIfFixed?: string;
+  /** Marked instead of `correct` if no rule is violated. */
+  readonly correctIfFixed?: string;
+  /** Whether a correct program can give a different answer. If so, figures run the reference. */
+  readonly isAboutReference?: boolean;
   /** Where to find the program that the nodes run, if it was written just for this play. */
   readonly program?: string;
   /** The name of a mutant (a buggy solution) to run instead of the reference solution. */

@@ -37,6 +37,7 @@ const inProgress = definePlay({
     'When the retry arrives, the ledger is still empty. How many deposits will the bank make?',
   choices: ['None', 'One', 'Two'],
   correct: 'Two',
+  correctIfFixed: 'One',
   isDecisive: savesBooksWith(1),
   answer:
     "Two. Checking the ledger or a list of executed calls wouldn't help, because a call that is " +

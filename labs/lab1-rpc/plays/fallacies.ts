@@ -79,6 +79,7 @@ const latency = definePlay({
     'Several requests, several deposits',
   ],
   correct: 'Several requests, several deposits',
+  isAboutReference: true,
   isDecisive: isAfterSwitch,
   answer:
     'The reply arrives 800 ms after the request was sent. A client with a shorter timeout ' +

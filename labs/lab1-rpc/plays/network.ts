@@ -44,6 +44,7 @@ const hasty = definePlay({
     'Only the balance query ends, with 0',
   ],
   correct: 'Both end with the balance of bob',
+  correctIfFixed: 'Only the balance query ends, with 0',
   isDecisive: isReplyToC1,
   answer:
     "In the given code, both calls end with the first reply that arrives, so alice's deposit " +

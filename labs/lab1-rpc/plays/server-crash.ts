@@ -12,7 +12,8 @@ const nextLife = definePlay({
   question:
     'The bank has not received this call since its restart. How many deposits will there be?',
   choices: ['None', 'One', 'Two'],
-  correct: 'One',
+  correct: 'Two',
+  correctIfFixed: 'One',
   isDecisive: (event) => event.type === 'deliver' && event.node === 'bank' && event.life === 2,
   answer:
     'One, if the server saved to disk which calls it has executed. A variable is enough for ' +

@@ -54,6 +54,7 @@ const straggler = definePlay({
   question: 'How much longer will the job take?',
   choices: ['A third longer', 'Twice as long', 'Fifty times as long'],
   correct: 'A third longer',
+  isAboutReference: true,
   isDecisive: isMapRun(2),
   focus: { hide: ['send', 'invoke', isProbe('reduced')] },
   answer:

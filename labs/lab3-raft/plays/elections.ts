@@ -41,6 +41,7 @@ const leaderCrash = definePlay({
     'Until the old leader is back',
   ],
   correct: 'About 250 to 500 ms, until a timer expires',
+  isAboutReference: true,
   isDecisive: isNote('The leader has crashed'),
   focus: { hide: ['save', 'deliver'] },
   answer:

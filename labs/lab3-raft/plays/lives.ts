@@ -46,18 +46,20 @@ async function powerFailure(story: RaftStory): Promise<void> {
 const secondLife = definePlay({
   id: 'second-life',
   step: 'B3',
+  extraRules: ['restores-from-disk'],
   opening:
     'x1 is committed, and all three servers have applied it. Then the power fails. All three ' +
     'restart, one of them becomes leader, and a client proposes x2.',
   question: 'All three start with nothing in memory. Which index does x2 get?',
   choices: ['Index 1', 'Index 2'],
-  correct: 'Index 2',
+  correct: 'Index 1',
+  correctIfFixed: 'Index 2',
   isDecisive: (event) => event.type === 'start' && event.life === 2,
   focus: LOGS,
   answer:
-    'Your program has lost x1, although the client that proposed it was told that it had ' +
-    'succeeded. The servers saved x1 before they crashed, but didn’t load their logs when ' +
-    'they restarted. You fix that in step C1.',
+    'Your program would give x2 index 1. It has lost x1, although the client that proposed it ' +
+    'was told that it had succeeded. The servers saved x1 before they crashed, but didn’t load ' +
+    'their logs when they restarted. You fix that in step C1.',
   answerIfFixed:
     'Index 2, because x1 is on three disks. x1 is applied again, because each service restarts ' +
     'empty. But that happens only when x2 is committed: a new leader can commit an entry of an ' +

@@ -134,6 +134,7 @@ const longTail = definePlay({
     'new leader need to find out where the two logs agree?',
   choices: ['One', 'Two', 'Five'],
   correct: 'Two',
+  isAboutReference: true,
   isDecisive: isReplySent('AppendEntries', ({ success, term }) => !success && term > 2),
   focus: {
     from: ({ type }) => type === 'invoke',

@@ -7,7 +7,7 @@ import { providedProgramName, type Experiment, type Play } from '../../../kit/pl
 import type { Story } from '../../../kit/story.ts';
 import type { LabView } from '../../../viewer/lab-view.ts';
 import { NodeReader, type NodeReading } from './node-readings.ts';
-import { applyChanges, type RunChanges } from './run-changes.ts';
+import { applyChanges, NO_CHANGES, type RunChanges } from './run-changes.ts';
 
 /** Everything needed to simulate one lab's figures. */
 export type FigureLab = {
@@ -37,6 +37,8 @@ export type FigureRun = {
   readonly readings: readonly NodeReading[];
   /** A label for the program that ran, such as "your code". */
   readonly code: string;
+  /** The course's outcome, if the student's code breaks a rule that the play isn't about. */
+  readonly expected?: Pick<RunOutcome, 'violation'>;
 };
 
 /** Limits the run's length, since the reader's changes can keep a scenario from ever finishing. */
@@ -60,6 +62,7 @@ async function runOn(
     limits: { ...play.scenario.limits, events: MAX_EVENTS },
     async run(story: never): Promise<void> {
       const { world, sleep } = story as Story;
+      reader?.enter(world);
       applyChanges(world, changes.list);
       await play.scenario.run(story);
       if (changes.longer > 0) await sleep.call(story, changes.longer);
@@ -99,32 +102,42 @@ async function runAndInspect(
 const ownProgram = (lab: FigureLab, { scenario }: Play): NodeProgram | undefined =>
   lab.findProgram(`own ${scenario.steps[0].charAt(0)}`);
 
-/** Finds the course's program for a play, or the student's if the solutions have been removed. */
-const findCourseProgram = (lab: FigureLab, play: Play): NodeProgram | undefined =>
-  lab.findProgram(providedProgramName(play)) ?? ownProgram(lab, play);
-
-/** Whether a program is available to run the play. */
+/** Whether there is a program for the play: the course's, or else the student's. */
 export const canRunPlay = (lab: FigureLab, play: Play): boolean =>
-  findCourseProgram(lab, play) !== undefined;
+  (lab.findProgram(providedProgramName(play)) ?? ownProgram(lab, play)) !== undefined;
+
+type ChosenProgram = Pick<FigureRun, 'code' | 'expected'> & { readonly program: NodeProgram };
 
 /**
- * Runs a play, using the student's code if they have completed the play's step. Falls back to the
- * course's code if the play needs a specific program, or if the student's code never reaches the
- * event that the play is about.
+ * Chooses the student's code if they have completed the play's step. Falls back to the course's
+ * code if the play needs a specific program, or if its question doesn't fit the student's run.
  */
-export async function runPlay(lab: FigureLab, play: Play, changes: RunChanges): Promise<FigureRun> {
+async function chooseProgram(lab: FigureLab, play: Play): Promise<ChosenProgram> {
   const own = ownProgram(lab, play);
-  const isAboutAnother = play.program !== undefined || play.misreading !== undefined;
-  if (own && !isAboutAnother && lab.completedSteps.includes(play.scenario.steps[0])) {
-    const ownRun = await runAndInspect(lab, play, changes, own);
-    if (ownRun.decisive >= 0) return { ...ownRun, code: 'your code' };
+  const provided = lab.findProgram(providedProgramName(play));
+  if (!provided) {
+    if (!own) throw new Error(`there is no program for ${play.id}`);
+    return { program: own, code: 'your code' };
   }
-  const program = findCourseProgram(lab, play);
-  if (!program) throw new Error(`there is no program for ${play.id}`);
-  const code = play.misreading ? 'reference code with one bug' : (play.program ?? 'reference code');
-  const isProvided = lab.findProgram(providedProgramName(play)) !== undefined;
-  return {
-    ...(await runAndInspect(lab, play, changes, program)),
-    code: isProvided ? code : 'your code',
-  };
+  if (play.misreading) return { program: provided, code: 'reference code with one bug' };
+  const reference = { program: provided, code: play.program ?? 'reference code' };
+  if (!own || play.program || !lab.completedSteps.includes(play.scenario.steps[0]))
+    return reference;
+  if (play.isAboutReference)
+    return { program: provided, code: 'reference code, because the answer depends on the design' };
+
+  const { events, outcome, decisive } = await runOn(lab, play, NO_CHANGES, own);
+  if (decisive < 0) return reference;
+  const { rule } = outcome.violation ?? {};
+  if (rule === undefined && lab.kit.usesOptionalDesign?.(events))
+    return { program: provided, code: 'reference code, because yours uses an optional design' };
+  const chosen = { program: own, code: 'your code' };
+  if (rule === undefined || play.scenario.extraRules?.includes(rule)) return chosen;
+  const expected = (await runOn(lab, play, NO_CHANGES, provided)).outcome;
+  return expected.violation?.rule === rule ? chosen : { ...chosen, expected };
+}
+
+export async function runPlay(lab: FigureLab, play: Play, changes: RunChanges): Promise<FigureRun> {
+  const { program, ...facts } = await chooseProgram(lab, play);
+  return { ...(await runAndInspect(lab, play, changes, program)), ...facts };
 }

@@ -3,11 +3,12 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { todo } from '#harness';
 import { parsePage } from '../../../publish/markdown.ts';
-import { ROOT } from '../../../course/paths.ts';
+import { gradingFolder, ROOT } from '../../../course/paths.ts';
 import { loadPlayFile } from '../../../programs/plays.ts';
-import { findLab } from '../../../labs/run-scenario.ts';
+import { findLab, loadProgram } from '../../../labs/run-scenario.ts';
 import type { NodeProgram } from '../../../kit/lab-kit.ts';
 import { LABS } from '../../../labs/index.ts';
+import { chooseAnswer } from '../../../site/figures/run/choose-answer.ts';
 import { createEngine } from '../../../site/figures/run/create-engine.ts';
 import { parseRunName } from '../../../site/figures/run/recorded-run.ts';
 import {
@@ -46,6 +47,7 @@ test.each(runs)('the figure "$run" in $file has a valid question', async (one) =
   const { question, choices, correct } = shown ?? { question: '', choices: [], correct: '' };
   expect(question).toMatch(/\?/);
   expect(choices).toContain(correct);
+  if (shown.answerIfFixed ?? shown.correctIfFixed) expect(choices).toContain(shown.correctIfFixed);
   expect(choices.length).toBeGreaterThan(1);
   expect(new Set(choices).size).toBe(choices.length);
   if (one.setup !== undefined)
@@ -210,4 +212,42 @@ test("an experiment reproduces its note's numbers, and responds to its parameter
   const measured = Number(others.at(-1)?.[2]);
   expect(measured).toBeLessThan(2.5);
   expect(measured / Number(others.at(-1)?.[3])).toBeGreaterThan(0.9);
+});
+
+describe("a prediction about a student's code", () => {
+  async function runOwn(labId: string, playId: string, program: string) {
+    const lab = await loadFigureLab(findLab(labId));
+    const play = lab.plays.find(({ id }) => id === playId);
+    const entry = path.join(gradingFolder(findLab(labId)), program);
+    const own = await loadProgram(entry, findLab(labId));
+    const findProgram = (name: string) => (name.startsWith('own') ? own : lab.findProgram(name));
+    const completedSteps = play.scenario.steps;
+    const { code, outcome, expected } = await runPlay(
+      { ...lab, findProgram, completedSteps },
+      play,
+      NO_CHANGES,
+    );
+    return { code, ...chooseAnswer(play, { violation: outcome.violation, expected }) };
+  }
+
+  test.each([
+    ['lab3', 'second-life', 'c1-one-life', 'Index 1', /^Your program would give x2 index 1/],
+    ['lab3', 'second-life', 'd1-whole-log', 'Index 2', /^Index 2/],
+    ['lab1', 'next-life', 'c1-memory-in-a-map', 'Two', /a second deposit/],
+    ['lab1', 'next-life', 'c2-keeps-all', 'One', /^One/],
+    ['lab1', 'once', 'b2-given-server', 'It resends its first reply', /^Your code breaks a rule/],
+  ])('in %s, %s on %s marks "%s"', async (lab, play, program, correct, text) => {
+    expect(await runOwn(lab, play, `starting-points/${program}.ts`)).toEqual({
+      code: 'your code',
+      correct,
+      text: expect.stringMatching(text),
+    });
+  });
+
+  test.each([
+    ['second-life', 'variants/part-b/choice-sends-new-entries.ts', /optional design/],
+    ['long-tail', 'starting-points/b4-backs-up-one-by-one.ts', /depends on the design/],
+  ])("%s runs the reference if the answer needn't fit %s", async (play, program, reason) => {
+    expect((await runOwn('lab3', play, program)).code).toMatch(reason);
+  });
 });
