@@ -1,6 +1,6 @@
 /**
- * Keeps the reader's place and open folds across Reload and Back. The browser restores only a
- * distance from the top, which is wrong once the figures and folds above have changed size.
+ * Keeps the reader's place, open folds and figures across Reload and Back. The browser restores
+ * only a distance from the top, which is wrong once the figures and folds above have changed size.
  */
 
 /** A block of the page, and how far its top is below the top of the window. */
@@ -10,6 +10,10 @@ type Place = { readonly block: number; readonly top: number };
 type Visit = {
   readonly place: Place;
   readonly openFolds: readonly boolean[];
+  /** The open folds of worked answers, by name, because some aren't in the static HTML. */
+  readonly openAnswers: readonly string[];
+  /** Each figure's `data-view`, in which it records what it shows. Keyed by `data-figure`. */
+  readonly views: Readonly<Record<string, string | undefined>>;
 };
 
 /** Browsers limit how often a page may update its history. */
@@ -32,6 +36,9 @@ export class PlaceKeeper {
   readonly #blocks = findAll('h1, h2, h3, h4, p, li, pre, tr, figure').filter(
     (block) => !block.matches('figure *, .setup, .setup *'),
   );
+  readonly #figures = findAll('figure.run');
+  /** The answers' folds that were open on the last visit, and haven't been downloaded yet. */
+  readonly #awaitedAnswers = new Set(readVisit().openAnswers);
   /** The place to hold on to while the page grows, until the reader takes over. */
   #held: Place | undefined;
   #expected = { y: 0, height: 0 };
@@ -39,8 +46,13 @@ export class PlaceKeeper {
 
   /** Call this before any figure becomes interactive. */
   start(): void {
-    const { openFolds = [] } = readVisit();
+    const { openFolds = [], views = {} } = readVisit();
     for (const [i, fold] of this.#folds.entries()) fold.open = openFolds[i] ?? fold.open;
+    this.reopenAnswers(document.body);
+    for (const { dataset } of this.#figures) {
+      const view = views[dataset['figure'] ?? ''];
+      if (view !== undefined) dataset['view'] = view;
+    }
 
     history.scrollRestoration = 'manual';
     this.#followHistory();
@@ -50,6 +62,16 @@ export class PlaceKeeper {
     for (const type of ['pointerdown', 'keydown'])
       addEventListener(type, () => (this.#held = undefined));
     addEventListener('click', ({ target }) => this.#followClick(target));
+    // A key may be held down, so the save waits for its release.
+    for (const figure of this.#figures) figure.addEventListener('keyup', () => this.#save());
+    const changes = new MutationObserver(() => this.#saveSoon());
+    for (const figure of this.#figures) changes.observe(figure, { attributeFilter: ['data-view'] });
+  }
+
+  /** Opens the answers' folds that were open on the last visit. Call this as they're downloaded. */
+  reopenAnswers(container: Element): void {
+    for (const fold of container.querySelectorAll<HTMLDetailsElement>('[data-answer]'))
+      if (this.#awaitedAnswers.delete(fold.dataset['answer'] ?? '')) fold.open = true;
   }
 
   /** A click may leave the page at once, or open a fold just afterward. */
@@ -73,9 +95,16 @@ export class PlaceKeeper {
   }
 
   #save(): void {
+    const answers = findAll('[data-answer][open]').flatMap(
+      ({ dataset }) => dataset['answer'] ?? [],
+    );
     const visit: Visit = {
       place: this.#held ?? this.#findPlace(),
       openFolds: this.#folds.map(({ open }) => open),
+      openAnswers: [...answers, ...this.#awaitedAnswers],
+      views: Object.fromEntries(
+        this.#figures.map(({ dataset }) => [dataset['figure'] ?? '', dataset['view']]),
+      ),
     };
     // The game keeps a field of its own in the state.
     history.replaceState({ ...readVisit(), ...visit }, '');

@@ -51,8 +51,9 @@ addEventListener('focusin', ({ target }) => {
 });
 const places = document.querySelector('#places');
 if (places) highlightCurrentSection(places);
-new PlaceKeeper().start();
-watchAnswerFolds();
+const placeKeeper = new PlaceKeeper();
+placeKeeper.start();
+watchAnswerFolds((answer) => placeKeeper.reopenAnswers(answer));
 showEditorProgress();
 // The Back button may restore a stale page from the back/forward cache.
 addEventListener('pageshow', showEditorProgress);

@@ -5,6 +5,7 @@ import type { DrawChart } from './chart.ts';
 import { loadPart } from './load-part.ts';
 import { createProblemNotice } from './problem-notice.ts';
 import { QuestionPanel, type AnswerMemory } from './question-panel.ts';
+import type { ViewMemory } from './remember-view.ts';
 import { loadEngine } from './run-figure.ts';
 
 function createTable([heading = [], ...rows]: MeasuredRows): HTMLElement {
@@ -21,12 +22,18 @@ export class ExperimentFigure {
   readonly #question: QuestionPanel;
   readonly #result = html('div', { class: 'result', hidden: true, 'aria-live': 'polite' });
   readonly #dial = html('div', { class: 'dial', role: 'group', hidden: true });
-  #value: number | undefined;
+  readonly #choice: ViewMemory<number>;
 
-  constructor(lab: string, experiment: FigureExperiment, memory: AnswerMemory) {
+  /** @param choice holds the parameter's value, once the reader has picked one */
+  constructor(
+    lab: string,
+    experiment: FigureExperiment,
+    memory: AnswerMemory,
+    choice: ViewMemory<number>,
+  ) {
     this.#lab = lab;
     this.#experiment = experiment;
-    this.#value = experiment.dial?.value;
+    this.#choice = choice;
     this.#question = new QuestionPanel(experiment, memory, () => void this.#measure());
     this.element.append(
       html('p', { class: 'opening' }, experiment.opening),
@@ -35,6 +42,10 @@ export class ExperimentFigure {
       this.#dial,
     );
     if (this.#question.isAnswered) void this.#measure();
+  }
+
+  get #value(): number | undefined {
+    return this.#choice.view ?? this.#experiment.dial?.value;
   }
 
   async #measure(): Promise<void> {
@@ -68,7 +79,7 @@ export class ExperimentFigure {
       html('span', {}, `Rerun with a different ${dial.name}`),
       ...dial.values.map((value) => {
         const choose = (): void => {
-          this.#value = value;
+          this.#choice.view = value;
           void this.#measure();
         };
         return button(String(value), choose, { 'aria-pressed': String(value === this.#value) });

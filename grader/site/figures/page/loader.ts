@@ -26,6 +26,8 @@ for (const { element, run } of findFigures()) {
   const visible = element.closest('details') ?? element;
   labs.set(visible, parseRunName(run).lab);
   observer.observe(visible);
+  // After Reload or Back, the reader's place may be deep inside a figure that is still folded.
+  if (element.hasAttribute('data-view')) loadLab(parseRunName(run).lab);
 }
 
 function loadLinkedLab(): void {

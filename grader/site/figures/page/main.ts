@@ -5,9 +5,10 @@ import { parseLink } from '../run/run-link.ts';
 import type { FigureExperiment, FigurePlay } from '../run/figure-engine.ts';
 import { ExperimentFigure } from './experiment-figure.ts';
 import { findFigures } from './find-figures.ts';
-import { PlayFigure, type ShownLab } from './play-figure.ts';
+import { PlayFigure, type PlayView, type ShownLab } from './play-figure.ts';
 import { createProblemNotice } from './problem-notice.ts';
 import { rememberAnswer } from './remember-answer.ts';
+import { rememberView } from './remember-view.ts';
 
 /** The data needed to display a lab's figures, not including its simulation engine. */
 type PageLab = ShownLab & {
@@ -48,20 +49,22 @@ async function openPlay(lab: ShownLab, play: FigurePlay, figure: HTMLElement): P
     const linked = parseLink(location.hash);
     return linked?.lab === lab.id && linked.story === play.id ? linked.changes : undefined;
   };
-  const memory = rememberAnswer(lab.id, play);
+  const memory = { answer: rememberAnswer(lab.id, play), place: rememberView<PlayView>(figure) };
   let notice: HTMLElement | undefined;
   const show = async (): Promise<void> => {
     notice?.remove();
-    const changes = findChanges();
-    const live = await PlayFigure.open(lab, play, changes ?? NO_CHANGES, memory).catch(
+    const linked = findChanges();
+    // A link opens its run afresh. After Reload or Back, the reader has a place of their own.
+    const isFollowed = linked && !document.documentElement.hasAttribute('data-restored');
+    if (isFollowed) memory.place.view = undefined;
+    const changes = linked ?? memory.place.view?.changes ?? NO_CHANGES;
+    const live = await PlayFigure.open(lab, play, changes, memory).catch(
       (error: Error) => void (notice = showProblem(figure, error.message)),
     );
     // Keep the text version if the play can't run, or has no program to run.
     if (!live) return;
     replaceText(figure, live.element);
-    // After Reload or Back, `PlaceKeeper` has the reader's own place.
-    const isRestored = document.documentElement.hasAttribute('data-restored');
-    if (changes && !isRestored) figure.scrollIntoView();
+    if (isFollowed) figure.scrollIntoView();
   };
   addEventListener('hashchange', () => findChanges() && void show());
   // A link to the current URL doesn't cause a `hashchange`.
@@ -86,7 +89,8 @@ export async function openFigures(lab: PageLab): Promise<void> {
     if (play) await openPlay(lab, play, element);
     else if (experiment) {
       const memory = rememberAnswer(lab.id, experiment);
-      replaceText(element, new ExperimentFigure(lab.id, experiment, memory).element);
+      const live = new ExperimentFigure(lab.id, experiment, memory, rememberView(element));
+      replaceText(element, live.element);
     } else if (lab.problem !== undefined) showProblem(element, lab.problem);
   }
   document.documentElement.dataset['figures'] = 'ready';

@@ -13,11 +13,24 @@ import type { FigurePlay } from '../run/figure-engine.ts';
 import type { FigureRun } from '../run/run-play.ts';
 import { Explorer } from './explorer.ts';
 import { QuestionPanel, type AnswerMemory } from './question-panel.ts';
+import type { ViewMemory } from './remember-view.ts';
 import { runFigure } from './run-figure.ts';
 import { unroll } from './unroll.ts';
 
 /** The information about a lab that is available without loading its engine. */
 export type ShownLab = { readonly id: string; readonly view: LabView };
+
+/** What the reader is looking at in a figure. */
+export type PlayView = {
+  readonly changes: RunChanges;
+  /** The index of the selected event in the whole run. */
+  readonly event: number;
+  readonly isExplorerOpen: boolean;
+  readonly isLegendOpen: boolean;
+  readonly isPastShown: boolean;
+};
+
+type PlayMemory = { readonly answer: AnswerMemory; readonly place: ViewMemory<PlayView> };
 
 type Move = (viewerState: ViewerState) => void;
 
@@ -50,6 +63,13 @@ export class PlayFigure {
     },
     () => this.#draw(),
   );
+  readonly #legend = html(
+    'details',
+    { class: 'signs' },
+    html('summary', {}, 'Legend'),
+    html('dl', {}, ...createMarkLegend()),
+  );
+  readonly #place: ViewMemory<PlayView>;
   readonly #question: QuestionPanel;
   readonly #explorer: Explorer;
   #changes: RunChanges;
@@ -64,7 +84,7 @@ export class PlayFigure {
     lab: ShownLab,
     play: FigurePlay,
     changes: RunChanges,
-    memory: AnswerMemory,
+    memory: PlayMemory,
   ): Promise<PlayFigure | undefined> {
     const shownRun = await runFigure(lab.id, play, changes);
     return shownRun && new PlayFigure(lab, play, changes, shownRun, memory);
@@ -75,31 +95,31 @@ export class PlayFigure {
     play: FigurePlay,
     changes: RunChanges,
     shownRun: FigureRun,
-    memory: AnswerMemory,
+    { answer, place }: PlayMemory,
   ) {
     this.#lab = lab;
     this.#play = play;
     this.#changes = changes;
     this.#shownRun = shownRun;
+    this.#place = place;
     this.#diagram.layOut = (run, width) => createWrappedLayout(run, lab.view.labels, width);
-    this.#question = new QuestionPanel(play, memory, () => this.#continue());
+    this.#question = new QuestionPanel(play, answer, () => this.#continue());
     this.#explorer = new Explorer(lab.view, {
       move: (move) => this.#move(move),
       change: (next) => void this.#change(next),
     });
-    // The question is about the original run, so skip it if the run has been modified.
-    if (isChanged(changes)) this.#question.skip();
-    this.#explorer.element.open = isChanged(changes);
+    const { view } = place;
+    this.#explorer.element.open = view?.isExplorerOpen ?? isChanged(changes);
+    this.#legend.open = view?.isLegendOpen ?? false;
+    // The question is about the original run, and comes before the explorer.
+    if (isChanged(changes) || this.#explorer.element.open) this.#question.skip();
     this.#viewerState = this.#read(this.#question.isAnswered ? Infinity : this.#decisive);
+    this.#viewerState.isPastShown = view?.isPastShown ?? false;
+    if (view) this.#selectEvent(view.event);
     this.element.append(
       html('p', { class: 'opening' }, this.#caveat, play.opening, ' ', this.#code),
       this.#diagram.element,
-      html(
-        'details',
-        { class: 'signs' },
-        html('summary', {}, 'Legend'),
-        html('dl', {}, ...createMarkLegend()),
-      ),
+      this.#legend,
       this.#explorer.element,
       this.#question.element,
     );
@@ -110,6 +130,7 @@ export class PlayFigure {
     }));
     listenToKeys(commands, this.#diagram.element);
     this.#explorer.element.addEventListener('toggle', () => this.#refocus());
+    this.#legend.addEventListener('toggle', () => this.#remember());
     this.#update();
   }
 
@@ -134,15 +155,26 @@ export class PlayFigure {
 
   /** Shows or hides background events when the explorer is toggled, preserving the selection. */
   #refocus(): void {
-    const { events, hidden } = this.#shownRun;
-    if (hidden.length === 0 || !this.#question.isAnswered) return;
-    const { run, row } = this.#viewerState;
-    const selected = events.findIndex((one) => one === run.moments[mainMoment(run, row)]?.event);
-    const past = new Set(events.slice(0, selected + 1));
+    if (!this.#question.isAnswered) return;
+    const selected = this.#selectedEvent;
+    const { isPastShown } = this.#viewerState;
     this.#viewerState = this.#read(Infinity);
+    this.#viewerState.isPastShown = isPastShown;
+    this.#selectEvent(selected);
+    this.#update();
+  }
+
+  get #selectedEvent(): number {
+    const { run, row } = this.#viewerState;
+    const selected = run.moments[mainMoment(run, row)]?.event;
+    return this.#shownRun.events.findIndex((event) => event === selected);
+  }
+
+  /** Selects the event with this index or, if it is hidden, the last one before it that isn't. */
+  #selectEvent(index: number): void {
+    const past = new Set(this.#shownRun.events.slice(0, index + 1));
     const moment = this.#viewerState.run.moments.findLastIndex(({ event }) => past.has(event));
     this.#viewerState.selectMoment(Math.max(moment, 0));
-    this.#update();
   }
 
   /** Reveals the rest of the run and selects the decisive event. */
@@ -183,15 +215,27 @@ export class PlayFigure {
     this.#explorer.element.hidden = !this.#question.isAnswered;
     this.#explorer.update(this.#viewerState, this.#changes, this.#shownRun);
     this.#draw();
+    this.#remember();
+  }
+
+  #remember(): void {
+    this.#place.view = {
+      changes: this.#changes,
+      event: this.#selectedEvent,
+      isExplorerOpen: this.#explorer.element.open,
+      isLegendOpen: this.#legend.open,
+      isPastShown: this.#viewerState.isPastShown,
+    };
   }
 
   #conclude(): void {
-    const { events, outcome } = this.#shownRun;
+    const { events, outcome, expected } = this.#shownRun;
     const note = events.findLast((event) => event.type === 'note');
     this.#question.conclude({
       isChanged: isChanged(this.#changes),
       violation: outcome.violation,
       lastNote: note?.text,
+      expected,
     });
   }
 
