@@ -1,7 +1,8 @@
 /** Renders the failures on a lab's card of the served front page. */
 import type { StepStatus } from '../engine/parent/score/lab-status.ts';
 import { loadKit } from '../labs/run-scenario.ts';
-import { readLastReport, type GradeReport } from '../practice/saved/grade-reports.ts';
+import { readLastReport } from '../practice/saved/grade-reports.ts';
+import { listStepFailures, type StepFailure } from '../practice/saved/step-failures.ts';
 import { html, type Html } from './html.ts';
 import type { LabProgress } from '../practice/read-progress.ts';
 import { BUILD_FAILED } from './page/step-styles.ts';
@@ -22,17 +23,11 @@ export function renderBuildError({ lab, time }: LabProgress): Html | undefined {
   return html`<p class="build-error"><b>${BUILD_FAILED}</b> <code>${error}</code></p>`;
 }
 
-/** Renders what the last report says about a step's failure, if it ran the step. */
-function renderReport(step: string, report: GradeReport | undefined): Html | undefined {
-  const row = report?.failures
-    ?.flatMap(({ scenario }) => report.scenarios.find(({ id }) => id === scenario) ?? [])
-    .find(({ steps }) => steps.includes(step));
-  if (!row?.failure) return undefined;
-  const { text, proof = [], replay } = row.failure;
+function renderReport({ scenario, text, proof, replay }: StepFailure): Html {
   const events = proof.map(
     ({ at, node, text: event }) => html`<li>${at} ms, ${node}: ${event}</li>`,
   );
-  return html`<p><code>${row.id}</code>: ${text}</p>
+  return html`<p><code>${scenario}</code>: ${text}</p>
     ${
       events.length > 0
         ? html`<ul>
@@ -48,14 +43,16 @@ export async function renderFailureFolds({ lab, status, failing }: LabProgress):
   if (failed.length === 0) return [];
   const { rules } = (await loadKit(lab.id)).rules;
   const report = readLastReport(lab);
+  const failures = report ? listStepFailures(report) : [];
   const renderFold = ({ id }: StepStatus): Html => {
+    const failure = failures.find(({ step }) => step === id);
     const reason = failing?.get(id);
     const rule = rules.find((one) => one.id === reason);
     const link = rule && html`<a href="${findRuleUrl(rule, lab)}">${rule.id}</a>`;
     return html`<details class="failure">
       <summary>Step ${id} failed${rule && html`: <code>${rule.id}</code>`}</summary>
       <div id="${nameReport(lab.id, id)}">
-        ${renderReport(id, report)} ${link && html`<p>Read the rule ${link}.</p>`}
+        ${failure && renderReport(failure)} ${link && html`<p>Read the rule ${link}.</p>`}
         <p>For the whole report: <code>npm run grade ${lab.id}${id.toLowerCase()}</code></p>
       </div>
     </details>`;

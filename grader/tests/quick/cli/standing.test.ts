@@ -12,6 +12,7 @@ import {
 } from '../../../engine/parent/score/score.ts';
 import * as reports from '../../../practice/saved/grade-reports.ts';
 import * as records from '../../../practice/saved/record-file.ts';
+import * as stepFailures from '../../../practice/saved/step-failures.ts';
 import { hashLabCode } from '../../../practice/saved/program-files.ts';
 import {
   chooseScenarios,
@@ -76,6 +77,7 @@ function keepInMemory(): void {
     (files[name] ??= []).push(...lines);
   });
   vi.spyOn(reports, 'saveReport').mockImplementation((report) => void (last = report));
+  vi.spyOn(stepFailures, 'saveStepFailures').mockReturnValue();
   vi.spyOn(versions, 'trySavingVersion').mockReturnValue([]);
   vi.spyOn(reports, 'readLastReport').mockImplementation(({ id }) =>
     id === last?.lab ? last : undefined,
