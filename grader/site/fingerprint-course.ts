@@ -24,20 +24,17 @@ const FOLDERS = [
 function describeFolder(folder: string): string {
   const place = path.join(WORKSPACE, folder);
   const names = fs.existsSync(place) ? listWrittenNames(place) : [];
-  const files = names.filter((name) => /\.(md|ts|css|svg|json|txt)$/.test(name));
+  const files = names.filter((name) => /\.(md|ts|css|svg|json|txt|reset)$/.test(name));
   return files
     .map((name) => fs.statSync(path.join(place, name), { throwIfNoEntry: false })?.mtimeMs)
     .join(' ');
 }
 
-/**
- * Returns a fingerprint of file modification times, for detecting when to rebuild the site.
- * @param linked the paths of other files that the site shows
- */
-export const fingerprintCourse = (linked: readonly string[] = []): string =>
-  [
-    ...FOLDERS.map(describeFolder),
-    ...linked.map(
-      (file) => fs.statSync(path.join(WORKSPACE, file), { throwIfNoEntry: false })?.mtimeMs,
-    ),
-  ].join('\n');
+/** Returns a fingerprint of file modification times, for detecting when to rebuild the site. */
+export const fingerprintCourse = (): string => FOLDERS.map(describeFolder).join('\n');
+
+/** Like `fingerprintCourse`, for the other files that the site shows. */
+export const fingerprintFiles = (files: readonly string[]): string =>
+  files
+    .map((file) => fs.statSync(path.join(WORKSPACE, file), { throwIfNoEntry: false })?.mtimeMs)
+    .join('\n');

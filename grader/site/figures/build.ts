@@ -9,7 +9,7 @@ import { transform, type Plugin } from 'esbuild';
 import { packageFolder, ROOT, solutionEntry } from '../../course/paths.ts';
 import { describePlayEdits, readPlayTexts } from '../../programs/edited-plays.ts';
 import type { PlayFile } from '../../programs/plays.ts';
-import { LABS, type Lab } from '../../labs/index.ts';
+import type { Lab } from '../../labs/index.ts';
 import { UsageError } from '../../util/usage-error.ts';
 import { findView } from '../../viewer/file/run-page-file.ts';
 import { treeShakePlugin } from '../../viewer/file/tree-shake-plugin.ts';
@@ -25,12 +25,8 @@ import {
   type LoadedPlays,
 } from './evaluate-plays.ts';
 
-export type Figures = {
-  readonly js: string;
-  readonly css: string;
-  /** Scripts that the loader (`js`) loads on demand from its own folder, keyed by file name. */
-  readonly parts: Readonly<Record<string, string>>;
-};
+/** Scripts and stylesheets, keyed by name within `assets/`. */
+export type Assets = Readonly<Record<string, string>>;
 
 /** Takes the description of an error in a file that students edit. */
 type OnProblem = (problem: string) => void;
@@ -135,11 +131,17 @@ async function recordPlays(
   return recordings;
 }
 
-async function buildLabParts(
+/**
+ * Builds the scripts of one lab's figures. A figure that needs a faulty file stays as text.
+ * @throws UsageError for an error in such a file, unless `onProblem` is set
+ */
+export async function buildLabFigures(
   lab: Lab,
-  file: LoadedPlays,
-  { own, onProblem }: Required<FigureOptions>,
-): Promise<Figures['parts']> {
+  { own = false, onProblem = refuse }: FigureOptions = {},
+): Promise<Assets> {
+  const file = await evaluatePlays(lab);
+  if (file.problem !== undefined)
+    onProblem(`Some of Lab ${lab.id.slice(3)}'s figures can't run. ${file.problem}`);
   const engine = await buildEngine(lab, file, own);
   const recordings = own
     ? new Map<string, string>()
@@ -167,24 +169,9 @@ export const refuse = (problem: string): never => {
   throw new UsageError(problem);
 };
 
-/**
- * Builds the figures for all notes. A figure that needs a faulty file stays as text.
- * @throws UsageError for an error in such a file, unless `onProblem` is set
- */
-export async function buildFigures({
-  own = false,
-  onProblem = refuse,
-}: FigureOptions = {}): Promise<Figures> {
-  const parts = { 'figures-chart.js': await bundleScript(`import './${PAGE}/chart.ts';`) };
-  for (const lab of LABS) {
-    const file = await evaluatePlays(lab);
-    if (file.problem !== undefined)
-      onProblem(`Some of Lab ${lab.id.slice(3)}'s figures can't run. ${file.problem}`);
-    Object.assign(parts, await buildLabParts(lab, file, { own, onProblem }));
-  }
-  return {
-    js: await bundleScript(`import './${PAGE}/loader.ts';`),
-    css: await buildStyle(),
-    parts,
-  };
-}
+/** Builds the files that all labs' figures share. They contain none of the student's code. */
+export const buildSharedFigureAssets = async (): Promise<Assets> => ({
+  'figures.js': await bundleScript(`import './${PAGE}/loader.ts';`),
+  'figures.css': await buildStyle(),
+  'figures-chart.js': await bundleScript(`import './${PAGE}/chart.ts';`),
+});

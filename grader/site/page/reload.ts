@@ -12,11 +12,11 @@ const fetchVersion = (): Promise<string | undefined> =>
   );
 
 async function watchPage(): Promise<void> {
-  for (let shown: string | undefined; ;) {
-    const version = document.hidden && shown !== undefined ? undefined : await fetchVersion();
-    shown ??= version;
+  // The server writes this into the HTML, since the page may change before the first poll.
+  const shown = document.documentElement.dataset['version'];
+  for (;;) {
+    const version = document.hidden ? undefined : await fetchVersion();
     if (version !== undefined && version !== shown) return location.reload();
-    if (shown !== undefined) document.documentElement.dataset['version'] = shown;
     await new Promise((resolve) => {
       setTimeout(resolve, POLL_INTERVAL_MS);
     });

@@ -1,0 +1,75 @@
+/** `npm run notes`, with a student who edits and grades while its pages are open. */
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { deferred } from '#harness';
+import { ROOT } from '../../../../course/paths.ts';
+import { Course } from '../../../support/cli/bad-input/course.ts';
+import { until } from '../../../support/until.ts';
+import { CLIENT_THAT_BREAKS_A1, CORRECT_CLIENT, openProfile } from './editor-site.ts';
+import { useBrowser } from './open-page.ts';
+
+const CLIENT = 'labs/lab1-rpc/client.ts';
+const browser = await useBrowser();
+const course = new Course().shorten().skipTypeCheck().useOneHost();
+for (const name of ['notes', 'docs', ...fs.globSync('*.md', { cwd: ROOT })])
+  fs.cpSync(path.join(ROOT, name), course.path(name), { recursive: true });
+// Without a desktop, the command doesn't open the user's browser.
+course.change('grader/cli/terminal/open-in-browser.ts', "env['CI']", 'env');
+course.change('grader/cli/commands/notes.ts', /const PORTS = .*/, 'const PORTS = [0];');
+
+const server = course.start(['notes']);
+let output = '';
+for (const stream of [server.stdout, server.stderr]) stream.on('data', (data) => (output += data));
+afterAll(async () => {
+  process.kill(-Number(server.pid));
+  await once(server, 'close');
+});
+await until(() => output.includes('Ctrl-C'));
+const [url] = /http:\S+\//.exec(output);
+
+const readFrontPage = async (): Promise<string> => (await fetch(url)).text();
+
+test('the front page shows a grade that ends before its first poll', async () => {
+  const tab = await (await openProfile(browser)).openTab(`${url}notes.html`);
+  const { promise: isGraded, resolve } = deferred<void>();
+  await tab.route('**/version?*', (route) => isGraded.then(() => route.continue()));
+  await tab.goto(url);
+  course.write(CLIENT, 'let numbers = ;');
+  await course.run(['grade', 'lab1a2']);
+  await expect.poll(readFrontPage).toContain('The last grade failed');
+  resolve();
+  await tab.waitForSelector('.build-error');
+});
+
+test("a step's report stays on the front page when another step is graded", async () => {
+  course.write(CLIENT, CLIENT_THAT_BREAKS_A1);
+  await course.run(['grade', 'lab1a1']);
+  const tab = await (await openProfile(browser)).openTab(url);
+  const report = await tab.textContent('#lab1-A1-report');
+  expect(report).toContain('To see the run');
+  await course.run(['grade', 'lab1a2']);
+  await tab.waitForSelector('[data-lab=lab1] [data-step=A2].complete');
+  expect(await tab.textContent('#lab1-A1-report')).toBe(report);
+
+  course.write(CLIENT, CORRECT_CLIENT);
+  await course.run(['grade', 'lab1a1']);
+  await tab.waitForSelector('#lab1-A1-report', { state: 'detached' });
+  expect(fs.existsSync(course.path('.grades/lab1.failures.json'))).toBe(false);
+});
+
+test("a lab's figures are built only for a page that shows them", async () => {
+  // Building Lab 2's figures then prints an error.
+  course.write('labs/lab2-mapreduce/plays/scaling.ts', 'let numbers = ;');
+  course.change('notes/README.md', '# Notes', '# Edited');
+  await expect.poll(async () => (await fetch(`${url}notes.html`)).text()).toContain('Edited');
+  const tab = await (await openProfile(browser)).openTab(url);
+  await tab.waitForSelector('.game[data-now]');
+  await tab.goto(`${url}04-messages-and-rpc.html`);
+  await tab.$eval('details:has(figure.run), figure.run', (figure) => figure.scrollIntoView());
+  await tab.waitForSelector('figure.live');
+  expect(output).not.toContain("figures can't run");
+  await fetch(`${url}assets/figures-lab2.js`);
+  await until(() => output.includes("Lab 2's figures can't run"));
+});
