@@ -12,7 +12,7 @@ import type { SiteLinks } from './links.ts';
 import type { PageBody } from './page-layout.ts';
 import { isUnlocked } from './is-unlocked.ts';
 import type { Progress } from '../practice/read-progress.ts';
-import { renderMarkdown } from './render-markdown.ts';
+import { isNextParagraph, renderMarkdown } from './render-markdown.ts';
 
 const listRequiredSteps = ({ lab }: SitePage): string[] =>
   lab?.parts.flatMap(({ challenge, steps }) => (challenge ? [] : steps.map(({ id }) => id))) ?? [];
@@ -77,6 +77,7 @@ export function renderText(page: SitePage, links: SiteLinks, progress: Progress)
     headings: [...headings.values()].filter(
       ({ mark }) => mark === 'h2' || (mark === 'h3' && kind === 'note'),
     ),
+    hasOwnNext: text.tokens.some(isNextParagraph),
   };
   const shown = isUnlocked(progress, page) ? body : foldDebrief(page, body);
   return { ...shown, content: html`${title} ${renderBrowserLinks(page, links)} ${shown.content}` };

@@ -311,8 +311,8 @@ test('a note can be read without JavaScript', async () => {
   const page = await openFile('11-raft-elections.html', { javaScriptEnabled: false });
   await page.click('summary:text-is("The run")');
   expect(await page.textContent('figure.run pre')).toContain('One of three servers is the leader.');
-  await page.click('a[rel=next]');
-  await page.waitForSelector('h1:text-is("Concurrency")');
+  await page.click('.read-next a');
+  await page.waitForSelector('h1:text-is("Fault tolerance")');
 });
 
 test('on a phone, the table of contents opens as a popover', async () => {
@@ -327,14 +327,14 @@ test('on a phone, the table of contents opens as a popover', async () => {
 test('with twenty tabs open, the last one reloads exactly when its page changes', async () => {
   const shown = (text: string) =>
     new Map([
-      ['index.html', `<script src="assets/reload.js"></script><main><p>${text}</p></main>`],
+      ['index.html', `<html><script src="assets/reload.js"></script><main><p>${text}</p></main>`],
       ['assets/reload.js', fs.readFileSync(path.join(folder, 'assets/reload.js'), 'utf8')],
     ]);
   const server = await serveSite(shown('before'), 0, () => Promise.resolve(undefined));
   const { openTab } = await openProfile(browser);
   for (let tabs = 1; tabs < 20; tabs++) await openTab(server.url);
   const page = await openTab(server.url);
-  await page.waitForSelector('html[data-version]');
+  await page.waitForResponse(/version/);
   await page.evaluate('document.title = "same"');
   server.show(new Map([...shown('before'), ['other.html', '<main>new</main>']]));
   server.show(shown('before'));
@@ -343,4 +343,32 @@ test('with twenty tabs open, the last one reloads exactly when its page changes'
   await page.waitForSelector('p:text-is("after")');
   await page.close();
   await server.close();
+});
+
+test.each([
+  '05-exactly-once',
+  '09-mapreduce',
+  '12-raft-log',
+  '14-raft-persistence',
+  '20-transactions',
+])('on a phone, every figure of %s fits, and marks one choice', async (name) => {
+  const page = await openFile(`${name}.html`, {
+    viewport: { width: 390, height: 800 },
+    ...QUICKLY,
+  });
+  await showAllRuns(page);
+  const listFigures = (selector: string, hasFault: (element) => boolean) =>
+    page.evaluate(`[...document.querySelectorAll('${selector}')]
+        .filter(${hasFault}).map((element) => element.closest('figure').dataset.figure)`);
+  const listTooWide = () =>
+    listFigures('figure.live, .diagram, .picture', (one) => one.scrollWidth > one.clientWidth);
+  await expect.poll(listTooWide).toEqual([]);
+  await page.$$eval('.play .continue', (buttons) => buttons.forEach((button) => button.click()));
+  const listUnmarked = () =>
+    listFigures('.play .choices', (one) => one.querySelectorAll('.correct').length !== 1);
+  await expect.poll(listUnmarked).toEqual([]);
+  await expect.poll(listTooWide).toEqual([]);
+  await page.$$eval('.explorer', (folds) => folds.forEach((fold) => (fold.open = true)));
+  await page.waitForFunction(`!document.querySelector('.explorer:not(:has(.server))')`);
+  await expect.poll(listTooWide).toEqual([]);
 });
