@@ -30,7 +30,7 @@ const stem = (word: string): string =>
     .replace(/(?<=..)ie[sd]$/, 'y')
     .replace(/(?<=..[^su])s$/, '')
     .replace(/(?<=...)(ing|(?<!e)ed)$/, '')
-    .replace(/(?<=....)(ability|able|ation|ion|ency|ent|ance|ant)$/, '')
+    .replace(/(?<=....)(ability|able|ation|ion|ency|ence|ent|ance|ant)$/, '')
     .replace(/(?<=...)(at)?e$/, '')
     .replace(/(?<=...)at$/, '')
     .replace(/(?<=..)(\p{L})\1$/u, '$1');

@@ -25,6 +25,7 @@ test.each([
   ["Why don't people use three-phase commit?", '20#three-phase-commit'],
   ['TCP vs UDP', '04#datagrams-or-streams'],
   ['2PC vs 2PL', '20#locks-and-two-phase-commit'],
+  ['convergence', '25#eventual-consistency'],
   ['caching', '07#caches'],
   ['peer-to-peer', '25#optimistic-replication'],
   ['linearizabi', '17#linearizability'],
