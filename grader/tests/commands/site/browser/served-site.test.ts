@@ -34,7 +34,7 @@ const readFrontPage = async (): Promise<string> => (await fetch(url)).text();
 test('the front page shows a grade that ends before its first poll', async () => {
   const tab = await (await openProfile(browser)).openTab(`${url}notes.html`);
   const { promise: isGraded, resolve } = deferred<void>();
-  await tab.route('**/version?*', (route) => isGraded.then(() => route.continue()));
+  await tab.route(/version/, (route) => isGraded.then(() => route.continue()));
   await tab.goto(url);
   course.write(CLIENT, 'let numbers = ;');
   await course.run(['grade', 'lab1a2']);
