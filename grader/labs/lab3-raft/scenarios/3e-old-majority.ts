@@ -14,6 +14,8 @@ export default defineScenario({
   cites: 'Ongaro, dissertation §4.1, §6.4',
   shape: 'story',
   extraRules: ['read-is-fresh', 'read-is-confirmed', 'read-ends'],
+  // The other scenarios check this. Here, it would fail a Raft before it has reached E4's todo.
+  ignoredRules: ['counts-by-newest'],
   witnesses: {
     moved:
       'a leader that could reach only one of four followers received a read after the ' +
