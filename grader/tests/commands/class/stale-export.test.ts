@@ -14,6 +14,7 @@ import { ROSTERS, tryClass, work } from '../../support/class/try-class.ts';
 
 const SAME_EXPORT = { exports: false };
 const hoursAgo = (hours) => new Date(Date.now() - hours * 3_600_000);
+const readTable = (term) => fs.readFileSync(`${term.top}/grades.csv`, 'utf8');
 const undo = (term) => captureOutput(() => restoreCommand([`${term.top}/grades.before.csv`]));
 
 describe("an export's age", () => {
@@ -167,9 +168,89 @@ describe('an empty cell', () => {
       term.decide(`${fs.globSync('lidee*', { cwd: `${term.top}/in` })[0]},-,not her work`);
       const question = { code: 1, said: expect.stringMatching(/earlier run: [^:]*Dee[^:]*: "56/) };
       expect([await term.grade(), await term.grade()]).toEqual([question, question]);
-      expect(fs.readFileSync(`${term.top}/grades.csv`, 'utf8')).toContain('dee,DS 1,56');
+      expect(readTable(term)).toContain('dee,DS 1,56');
       settle(term);
       expect([(await term.grade()).code, term.grades]).toEqual([0, end]);
     },
   );
+});
+
+describe('a table without --column', () => {
+  const ADDED = { column: undefined };
+  const question = (names) => ({
+    code: 1,
+    said: expect.stringMatching(`could clear or revert grades.*the export lacks [^.]*${names}`),
+  });
+
+  test.each([
+    ['an old grade', '40'],
+    ['an empty cell', undefined],
+  ])("doesn't import %s for a student who has left the export", async (_, old) => {
+    const term = new CanvasTerm();
+    term.submit('ada', 70);
+    term.submit('bert', 30);
+    Object.assign(term.cells, { ada: '10', bert: old });
+    await term.grade(ADDED);
+    term.cells.bert = '50';
+    term.omitted = ['bert'];
+    const { code, said } = await term.grade(ADDED);
+    expect([code, term.grades]).toEqual([0, '10,50,,']);
+    expect(said).toContain("The table leaves out the gradebook's other assignments");
+    expect(readTable(term)).toMatch(/bert,DS 1,30,Not on this roster/);
+
+    term.omitted = [];
+    expect([(await term.grade(ADDED)).code, term.grades]).toEqual([0, '10,50,,']);
+    expect(readTable(term)).toMatch(/bert,DS 1,50(.00)?,30,/);
+  });
+
+  test("doesn't clear the grades of a submitter who was never in an export", async () => {
+    const term = new CanvasTerm();
+    term.mail('ada', 70);
+    term.mail('bert', 30);
+    term.cells.bert = '50';
+    term.omitted = ['bert'];
+    expect([(await term.grade({ ...ADDED, ...MAIL })).code, term.grades]).toEqual([0, ',50,,']);
+  });
+
+  test("doesn't clear the grades of a student whose row was added by hand", async () => {
+    const term = new CanvasTerm();
+    term.submit('ada', 70);
+    term.cells.bert = '50';
+    term.omitted = ['bert'];
+    await term.grade(ADDED);
+    fs.appendFileSync(`${term.top}/grades.csv`, '"Li, Bert",4102,bert,DS 1,,30,\n');
+    expect([(await term.grade(ADDED)).code, term.grades]).toEqual([0, ',50,,']);
+  });
+
+  test.each([
+    ['a student', () => 'bert', 'Bert'],
+    ['a column', (term) => term.book.columns[0], 'Lab 1'],
+  ])('needs review while the export lacks %s that an edit would import', async (_, omit, name) => {
+    const term = new CanvasTerm();
+    term.submit('ada', 70);
+    term.submit('bert', 30);
+    await term.grade(ADDED);
+    term.edit('ada', '10');
+    await term.grade(ADDED);
+    term.cells.bert = '50';
+    term.omitted = [omit(term)];
+    const results = [await term.grade(ADDED), await term.grade(ADDED)];
+    expect(term.grades).toBe('10,50,,');
+    expect(results).toEqual([question(name), question(name)]);
+
+    term.omitted = [];
+    expect([(await term.grade(ADDED)).code, term.grades]).toEqual([0, '10,50,,']);
+  });
+});
+
+test.each([
+  ['a student', () => 'bert'],
+  ['a column', (term) => term.book.columns[0]],
+])('with --column, a table leaves alone %s that the export lacks', async (_, omit) => {
+  const term = await startCanvasTerm();
+  term.book.add('Part A');
+  term.cells.bert = '50';
+  term.omitted = [omit(term)];
+  const { code } = await term.grade({ labs: ['lab1a'], column: 'Part A' });
+  expect([code, term.grades]).toEqual([0, '70,50,56,']);
 });

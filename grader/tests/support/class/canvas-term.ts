@@ -1,7 +1,8 @@
 /** One lab on a model of Canvas, whose instructor imports the table after every exit code 0. */
 import fs from 'node:fs';
+import path from 'node:path';
 import { UsageError } from '../../../util/usage-error.ts';
-import { Gradebook, simplifyCell } from './gradebook.ts';
+import { Gradebook, simplifyCell, type Column } from './gradebook.ts';
 import { HEADER } from './start-term.ts';
 import { CLIENT, makeFolder, runClass, writeFiles, zip, type ClassRun } from './try-class.ts';
 
@@ -21,6 +22,8 @@ export class CanvasTerm {
   readonly book = new Gradebook('Canvas', LOGINS);
   /** The gradebook's cells for the lab, which a test changes as a TA would. */
   readonly cells = this.book.add('Lab 1').cells;
+  /** The students and columns that exports leave out. */
+  omitted: (string | Column)[] = [];
   exportedAt = new Date();
   #uploadCount = 0;
 
@@ -59,7 +62,9 @@ export class CanvasTerm {
   }
 
   export(): void {
-    writeFiles(this.top, { 'roster.csv': this.book.export() });
+    const columns = this.book.columns.filter((column) => !this.omitted.includes(column));
+    const logins = LOGINS.filter((login) => this.omitted.includes(login));
+    writeFiles(this.top, { 'roster.csv': this.book.export(columns, logins) });
     this.exportedAt = new Date();
   }
 
@@ -74,7 +79,7 @@ export class CanvasTerm {
     try {
       const run = { column: 'Lab 1', exportedAt: this.exportedAt, ...flags };
       const { code, said, read } = await runClass(this.top, run);
-      if (code === 0 && imports) this.book.import(read('grades.csv'));
+      if (code === 0 && imports) this.book.import(read(path.basename(flags.out ?? 'grades.csv')));
       return { code, said: said.replaceAll(/\s+/g, ' ') };
     } catch (error) {
       if (error instanceof UsageError) return { code: 2, said: error.message };

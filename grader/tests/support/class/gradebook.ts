@@ -81,18 +81,20 @@ export class Gradebook {
     return this.platform === 'Moodle' ? `Assignment: ${title}` : title;
   }
 
-  export(columns: readonly Column[] = this.columns): string {
+  /** @param omitted the logins that the export leaves out, as when it covers only one section */
+  export(columns: readonly Column[] = this.columns, omitted: readonly string[] = []): string {
     const { header, identify, nameColumn } = this.format;
     for (const column of columns) addTo(this.#headers, column, nameColumn(column));
     const points = ['    Points Possible', '', '', '', ...columns.map(({ maximum }) => maximum)];
     const empty = this.platform === 'Moodle' ? '-' : '';
+    const rows = this.#logins.map((login, i) => [
+      ...identify(login, i),
+      ...columns.map(({ cells }) => cells[login] ?? empty),
+    ]);
     return formatCsv([
       [...header, ...columns.map(nameColumn)],
       ...(this.platform === 'Canvas' ? [points] : []),
-      ...this.#logins.map((login, i) => [
-        ...identify(login, i),
-        ...columns.map(({ cells }) => cells[login] ?? empty),
-      ]),
+      ...rows.filter((_, i) => !omitted.includes(this.#logins[i])),
     ]);
   }
 
@@ -102,18 +104,24 @@ export class Gradebook {
     return name === undefined ? -1 : header.indexOf(name);
   }
 
+  /** Finds a student's row by their login, or by their ID on Canvas. */
+  #findRow(table: Table, login: string): readonly string[] | undefined {
+    const ids = [login, `${4101 + this.#logins.indexOf(login)}`];
+    const isId = (cell: string): boolean => ids.includes(cell.replace(/^#|@.*/, ''));
+    return table.find((row) => row.slice(0, this.format.header.length).some(isId));
+  }
+
   /**
-   * Returns a table's grade cells, by student and column. Numbers lose their trailing zeros. A
-   * column that the table leaves out has the gradebook's cells, which an import wouldn't change.
+   * Returns a table's grade cells, by student and column. Numbers lose their trailing zeros. A row
+   * or column that the table leaves out has the gradebook's cells, which an import wouldn't change.
    */
   readGrades(table: Table, columns: readonly Column[] = this.columns): string[][] {
-    return table
-      .slice(-this.#logins.length)
-      .map((row, i) =>
-        columns.map((column) =>
-          simplifyCell(row[this.locate(table, column)] ?? column.cells[this.#logins[i]]),
-        ),
+    return this.#logins.map((login) => {
+      const row = this.#findRow(table, login);
+      return columns.map((column) =>
+        simplifyCell(row?.[this.locate(table, column)] ?? column.cells[login]),
       );
+    });
   }
 
   /**
