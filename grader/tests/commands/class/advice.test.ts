@@ -2,27 +2,24 @@
 import fs from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { formatCsv, parseCsv } from '../../../class/tables/csv.ts';
-import { restoreCommand } from '../../../cli/commands/class/restore.ts';
 import { openOwnSalt } from '../../../course/own-salt.ts';
-import { captureOutput } from '../../support/capture-output.ts';
 import { LATE, MAIL, POLICY, startCanvasTerm } from '../../support/class/canvas-term.ts';
+import {
+  expectUsageErrors,
+  followAdvice,
+  gradeTwice,
+  remove,
+  restore,
+  startWithManualGrades,
+  STUB,
+  useSuite,
+  withSuite,
+} from '../../support/class/follow-advice.ts';
 import { HEADER, LAB2, startTerm } from '../../support/class/start-term.ts';
-import { gradeWithStubSuite, stubSuite } from '../../support/class/stub-suites.ts';
+import { stubSuite } from '../../support/class/stub-suites.ts';
 import { NEW_SALT, readScores, writeFiles, zip } from '../../support/class/try-class.ts';
 
 const OVERWRITE = { overwrite: true };
-const QUIZ = { ada: '9.00', dee: 'EX' };
-const NAMES = ['ada', 'bert', 'cy', 'dee'];
-
-/** Starts a term in which TAs have given Ada a zero and Bert 50. Neither may change by accident. */
-async function startWithManualGrades() {
-  const term = await startCanvasTerm();
-  Object.assign(term.cells, { ada: '0', bert: '50' });
-  Object.assign(term.book.add('Quiz').cells, QUIZ);
-  const codes = [(await term.grade()).code, (await term.grade()).code];
-  expect([codes, term.grades]).toEqual([[1, 0], '0,50,56,']);
-  return term;
-}
 
 /** Dee gets an automatic zero, and then submits late work that is worth 56. */
 function submitOverZero(term, flags) {
@@ -31,33 +28,10 @@ function submitOverZero(term, flags) {
   return term.grade(flags);
 }
 
-async function restore(term, name = 'before') {
-  const { lines } = await captureOutput(() => restoreCommand([`${term.top}/grades.${name}.csv`]));
-  return { said: lines.join(' ').replaceAll(/\s+/g, ' ') };
-}
-
-const remove = (term, name) => fs.rmSync(`${term.top}/${name}`);
-
-/** Accepts the question that a run asks once, such as whether to keep the manual grades. */
-async function gradeTwice(term, flags) {
-  await term.grade(flags);
-  return term.grade(flags);
-}
-
 /** Saves Ada's Lab 2, and returns the flags that grade it. */
 function addSecondLab(term) {
   writeFiles(term.top, { 'two/ada.zip': zip({ 'labs/lab2-mapreduce/worker.ts': '9' }) });
   return LAB2;
-}
-
-const STUB = { runTasks: gradeWithStubSuite };
-const withSuite = (term, folder = 'tests') => ({ ...STUB, suites: `${term.top}/${folder}` });
-
-/** Regrades the lab with a suite, which makes Cy's late work worth 136. */
-async function useSuite(term) {
-  writeFiles(term.top, stubSuite('tests', 'lab1', 1));
-  await gradeTwice(term, withSuite(term));
-  expect(term.grades).toBe('0,50,136,');
 }
 
 /** Grades the lab with a suite too, in the column "Extra". */
@@ -794,11 +768,6 @@ const ABOUT_FILES = {
   },
 };
 
-/**
- * `provoke` returns the output with the `message`, whose group captures what following the advice
- * may change: some students, or the lab's computed scores. After `follow`, the platform has the
- * `grades`, which by default are those that the term started with.
- */
 const ADVICE = {
   ...ABOUT_SCORES,
   ...ABOUT_LATE_WORK,
@@ -808,29 +777,15 @@ const ADVICE = {
 };
 
 test.each(Object.keys(ADVICE))('the advice to %s', async (name) => {
-  const { provoke, message, follow, grades = '0,50,56,' } = ADVICE[name];
-  const term = await startWithManualGrades();
-  const { said } = await provoke(term);
-  expect(said).toMatch(message);
-  const named = message.exec(said).slice(1).join().toLowerCase();
-  const before = term.grades.split(',');
-
-  const result = await follow(term);
-  expect([result.code, term.grades], result.said).toEqual([0, grades]);
-  expect(term.book.columns[1].cells).toEqual(QUIZ);
-  const changed = NAMES.filter((_, i) => term.grades.split(',')[i] !== before[i]);
-  // A message that names the whole lab doesn't cover Ada's and Bert's manual grades.
-  if (/^(lab1|"lab 1.*")$/.test(named))
-    expect(['cy', 'dee']).toEqual(expect.arrayContaining(changed));
-  else expect(changed).toEqual(NAMES.filter((student) => named.split(/\W/).includes(student)));
+  const { changed, expected } = await followAdvice(ADVICE[name]);
+  expect(changed).toEqual(expected);
 });
 
 test('the advice to correct a flag comes before anything is written', async () => {
   const term = await startWithManualGrades();
   const at = (name) => `${term.top}/${name}`;
   writeFiles(term.top, { 'other.files.csv': 'mine' });
-  const ledger = fs.readFileSync(at('grades.ledger.json'), 'utf8');
-  for (const [flags, message] of [
+  await expectUsageErrors(term, [
     [{ out: at('grades.jsonl') }, '--out must be a table'],
     [{ out: at('grades.xlsx') }, 'Use --out grades.csv'],
     [{ out: at('roster.csv') }, 'are the same file. Pass a different file to --out'],
@@ -842,9 +797,7 @@ test('the advice to correct a flag comes before anything is written', async () =
     [{ late: 'some' }, '--late needs a penalty such as'],
     [{ due: 'soon' }, '--due needs a time such as'],
     [{ base: 'theirs' }, '--base must be solution or mine'],
-  ])
-    expect(await term.grade(flags)).toEqual({ code: 2, said: expect.stringMatching(message) });
-  expect(fs.readFileSync(at('grades.ledger.json'), 'utf8')).toBe(ledger);
+  ]);
   expect([(await term.grade()).code, term.grades]).toEqual([0, '0,50,56,']);
 });
 
