@@ -108,7 +108,7 @@ function askAboutNewWorksheet({ session, items }: ColumnInputs, { cells }: Audit
   return cells.some(isCarried)
     ? [
         '? This is a different worksheet, but earlier grades or edits carry over to it. If it is ' +
-          'for a separate assignment, pass a new file to --out.',
+          'for a separate assignment, undo this run, and pass a new file to --out.',
       ]
     : [];
 }

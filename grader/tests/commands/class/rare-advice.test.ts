@@ -259,10 +259,12 @@ test('the advice to start a new table for a different worksheet', async () => {
   }
   const next = { download: 'next', roster: `${top}/next.csv` };
   await run();
-  expect((await run(next)).said).toMatch(/a different worksheet, .* pass a new file to --out/s);
+  expect((await run(next)).said).toMatch(/a different worksheet, .* undo this run, and pass/s);
+  await restore({ top });
   const table = read({ top }, 'grades.csv');
   expect(await run(next, 'new.csv')).toMatchObject({ code: 0, grades: '3,,' });
   expect(read({ top }, 'grades.csv')).toBe(table);
+  expect(await run()).toMatchObject({ code: 0, grades: '7,,5' });
 });
 
 test("the advice to rename a column that has the same header as the table's", async () => {
