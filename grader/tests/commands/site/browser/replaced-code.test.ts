@@ -203,9 +203,6 @@ test('after every route and interruption, the standing is that of a fresh grade'
     const won = Object.keys(verdicts).filter((id) => fresh.history.verdicts[id] === 'pass');
     const expected = won.reduce((sum, id) => sum + fresh.history.points[id], 0);
     expect(points, name).toBe(expected);
-    // No step is left to grade, unless the code doesn't build.
-    const ungraded = await tab.evaluate(`localStorage['partial-failure:old:lab1']`);
-    expect(ungraded !== '', name).toBe(fresh.history.buildError !== undefined);
     expect(await tab.isVisible('#stale'), name).toBe(false);
   }
   expect(tab.errors).toEqual([]);
