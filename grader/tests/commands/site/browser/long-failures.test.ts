@@ -9,6 +9,7 @@ import { readRunPage } from '../../../../viewer/file/run-page-file.ts';
 import { Course } from '../../../support/cli/bad-input/course.ts';
 import { readSampleProgram } from '../../../support/sample-program.ts';
 import { createSharedFolder } from '../../../support/temp-folder.ts';
+import { until } from '../../../support/until.ts';
 import { openProfile, writeEditorSite } from './editor-site.ts';
 import { useBrowser } from './open-page.ts';
 
@@ -92,6 +93,8 @@ test.each(FAILURES)('$scenario is whole, and has the state of the simulator', as
   await editor.waitForSelector('.cm-content');
   await editor.locator('#scenario').evaluate((menu, id) => (menu.value = id), scenario);
   await editor.click('#show-run');
+  // This waits for a long grade, and not just for the page.
+  await until(async () => (await editor.locator('#stage iframe').count()) > 0);
   for (const { name, events } of runs)
     await checkRun(editor.frameLocator('#stage iframe'), name, events);
   expect(editor.errors).toEqual([]);
