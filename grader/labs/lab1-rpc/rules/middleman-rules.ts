@@ -29,7 +29,7 @@ function watchForgeries(context: Context, facts: RunFacts): RunWatcher {
       for (const entry of saved.newEntries) {
         checkForgedRequest(facts, saved, entry, context);
         const call = facts.calls.get(entry.memo);
-        if (call && call.node === context.options['impostor']) reportImpostor(call, entry, context);
+        if (call) checkCallerHasKey(call, entry, context);
         if (call?.settled) checkAnswerToForgery(facts, call, call.settled, context);
       }
     },
@@ -109,13 +109,25 @@ function checkForgedRequest(
   report('ignores-forgeries', node, text, [...citeForgeries(causes, entry.memo), citeEntry(entry)]);
 }
 
-/** Reports a call that was executed although its client doesn't have the server's key. */
-function reportImpostor(call: Call, entry: LedgerEntry, { report }: Context): void {
-  const text =
-    `${call.to} executed ${describeCall(call)}, although ${call.node} sealed the request with ` +
-    'the wrong key. What does your seal depend on that an attacker cannot know?';
+/** Explains why the server should have dropped a call, if its client is one of the attackers. */
+function describeMissingKey({ node, to }: Call, { options }: Context): string | undefined {
+  if (node === options['impostor'])
+    return (
+      `${node} sealed the request with the wrong key. What does your seal depend on that an ` +
+      'attacker cannot know?'
+    );
+  if (node === options['intruder'])
+    return `${to} has no key for ${node}. Which key does your code use for an unknown sender?`;
+  return undefined;
+}
+
+/** Catches a call that was executed although its client shares no key with the server. */
+function checkCallerHasKey(call: Call, entry: LedgerEntry, context: Context): void {
+  const reason = describeMissingKey(call, context);
+  if (reason === undefined) return;
+  const text = `${call.to} executed ${describeCall(call)}, although ${reason}`;
   const request = call.first ? [citeRequest(call.first)] : [];
-  report('ignores-forgeries', call.to, text, [...request, citeEntry(entry)]);
+  context.report('ignores-forgeries', call.to, text, [...request, citeEntry(entry)]);
 }
 
 const citeForgeries = (arrivals: readonly EventOf<'deliver'>[], memo: string): Evidence[] =>

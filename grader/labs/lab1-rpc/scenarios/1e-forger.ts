@@ -3,6 +3,7 @@ import { alterMessage, createKeyring, defineScenario, JUNK, type BankStory } fro
 
 const NODES = ['c1', 'c2'];
 const IMPOSTOR = 'eve';
+const INTRUDER = 'trudy';
 const ACCOUNTS = ['alice', 'bob'];
 
 /** Sends up to three altered copies of every message, most of them ahead of the original. */
@@ -96,12 +97,20 @@ async function alterMethod(story: BankStory): Promise<void> {
   await story.call('c1', 'withdraw' as 'deposit', args);
 }
 
-/** Catches a seal that doesn't depend on the key. The attacker runs the program itself. */
+/** The attacker runs the program itself, since only the program knows the format of its seals. */
+async function depositWithKey(story: BankStory, attacker: NodeId, key: string): Promise<void> {
+  story.addNode(attacker, { clients: 1, keys: { bank: key } });
+  story.inventory.nodes.delete(attacker); // The final check expects every client to be served.
+  await story.deposit(attacker, 1000, { within: 2000 });
+}
+
+/** Catches a seal that doesn't depend on the key, and a missing key that is read as `''`. */
 async function guessKey(story: BankStory): Promise<void> {
   story.note(`${IMPOSTOR} seals a request with a key that it has guessed.`);
-  story.addNode(IMPOSTOR, { clients: 1, keys: { bank: 'a guess' } });
-  story.inventory.nodes.delete(IMPOSTOR); // The final check expects every client to be served.
-  await story.deposit(IMPOSTOR, 1000, { within: 2000 });
+  await depositWithKey(story, IMPOSTOR, 'a guess');
+  story.note(`The bank has no key for ${INTRUDER}, which seals a request as if its key were ''.`);
+  // A correct program may throw on an empty key. HMAC pads keys with zeros, so this is equivalent.
+  await depositWithKey(story, INTRUDER, '\0');
 }
 
 const CASES = {
@@ -122,7 +131,7 @@ export default defineScenario({
   // call's result, and `ignores-forgeries` checks that.
   ignoredRules: ['saves-before-replying', 'correct-result', 'same-result'],
   cases: CASES,
-  options: { impostor: IMPOSTOR },
+  options: { impostor: IMPOSTOR, intruder: INTRUDER },
   witnesses: {
     first: 'an altered copy was delivered before the original',
     instead: 'a message was altered in transit',

@@ -1,14 +1,36 @@
 import { generateSwarm } from '#harness';
 import {
   transferLeadership,
+  reachAgreement,
   readFrom,
   defineScenario,
   outlastTimeouts,
   RULES_OF_PRE_VOTES,
   waitsForWitnesses,
+  type RaftStory,
 } from '#kit/lab3';
 
 const BUSY = 1500;
+
+/** The successor is down, so the transfer lasts, and the term doesn't change during the read. */
+async function readDuringTransfer(story: RaftStory): Promise<void> {
+  await story.healCluster();
+  const leader = await story.waitForLeader();
+  if (leader === undefined) return;
+  const successor = story.dice.pick(story.otherServers(leader));
+  story.crash(successor);
+  story.world.declareCalm();
+  if ((await reachAgreement(story))?.leader !== leader) return;
+  story.note(`${leader} starts a transfer to ${successor}, which is down, and receives a read.`);
+  transferLeadership(story, leader, successor);
+  await story.sleep(10);
+  void readFrom(story, leader);
+  await story.sleep(750);
+}
+
+const CASES = {
+  transfer: { seeds: [2], every: 5, name: 'after the faults, a read arrives during a transfer' },
+};
 
 export default defineScenario({
   steps: ['E3'],
@@ -27,6 +49,7 @@ export default defineScenario({
   ],
   // Leaders are expected to step down during transfers.
   ignoredRules: ['steady-leader'],
+  cases: CASES,
   witnesses: {
     read: 'a read was answered after a second leader had been elected',
     handed: 'a leader was asked to transfer leadership',
@@ -57,5 +80,6 @@ export default defineScenario({
       await story.sleep(dice.between(20, 140));
     }
     if (dice.chance(0.5)) await outlastTimeouts(story);
+    if (story.isCase(CASES.transfer)) await readDuringTransfer(story);
   },
 });
