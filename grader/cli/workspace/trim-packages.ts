@@ -1,4 +1,4 @@
-/** Trims some large packages to the files that we use, which saves 23 MB in every workspace. */
+/** Trims some large packages to the files that we use, which saves about 25 MB in every workspace. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
@@ -7,14 +7,19 @@ import { packageFolder } from '../../course/paths.ts';
 import type { Files } from './course-files.ts';
 
 /** The packed course bundles these. npm installs their own dependencies as usual. */
-export const TRIMMED_PACKAGES: readonly string[] = ['core-js', 'read-excel-file', 'ses'];
+export const TRIMMED_PACKAGES: readonly string[] = [
+  'core-js',
+  'markdown-it',
+  'read-excel-file',
+  'ses',
+];
 
 const KEPT_FIELDS = new Set(['name', 'version', 'license', 'type', 'exports', 'dependencies']);
 const KEPT_FILES = /^(LICENSE|types\.d\.ts$)/;
 
 /** Lists the modules of a package that the course's code imports, such as `core-js/modules/…`. */
 function listImports(course: Files, name: string): string[] {
-  const pattern = new RegExp(`(?<=import[ (]?['"])${name}(/[\\w./-]+)?(?=['"])`, 'g');
+  const pattern = new RegExp(`(?<=(import|from)[ (]?['"])${name}(/[\\w./-]+)?(?=['"])`, 'g');
   return [...course]
     .filter(([file]) => /\.m?[jt]s$/.test(file))
     .flatMap(([, code]) => code.toString().match(pattern) ?? []);
