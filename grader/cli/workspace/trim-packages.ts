@@ -1,8 +1,7 @@
-/** Trims some large packages to the files that we use, which saves about 25 MB in every workspace. */
+/** Trims some large packages to the files that we use, which saves about 25 MB per workspace. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
-import { readJson } from '../../course/install/find-package-problem.mjs';
 import { packageFolder } from '../../course/paths.ts';
 import type { Files } from './course-files.ts';
 
@@ -44,10 +43,10 @@ async function trimPackage(course: Files, name: string): Promise<Files> {
   const folder = packageFolder(name);
   const loaded = await listLoadedFiles(folder, listImports(course, name));
   const kept = fs.readdirSync(folder).filter((file) => KEPT_FILES.test(file));
+  const read = (file: string): Buffer => fs.readFileSync(path.join(folder, file));
   const files: Files = new Map();
-  for (const file of [...loaded, ...kept])
-    files.set(`node_modules/${name}/${file}`, fs.readFileSync(path.join(folder, file)));
-  const fields = Object.entries(readJson(folder, 'package.json'));
+  for (const file of [...loaded, ...kept]) files.set(`node_modules/${name}/${file}`, read(file));
+  const fields = Object.entries(JSON.parse(String(read('package.json'))) as object);
   const manifest = Object.fromEntries(fields.filter(([field]) => KEPT_FIELDS.has(field)));
   return files.set(`node_modules/${name}/package.json`, Buffer.from(JSON.stringify(manifest)));
 }
