@@ -251,6 +251,13 @@ const MISTAKES = [
   },
   {
     step: 'E4',
+    killer: '3e-leader-leaves',
+    mistake: 'steps down when an entry before its removal commits',
+    from: 'if (this.isOutsider()) this.stepDown();',
+    to: 'if (!this.configuration().servers.includes(this.env.id)) this.stepDown();',
+  },
+  {
+    step: 'E4',
     killer: '3e-cut-off',
     mistake: 'goes back to the initial configuration after a truncation',
     from: /(this.saveLog\(merged.*?;)(.*?)return (newestConfiguration\(this.log, base, index\));/s,
