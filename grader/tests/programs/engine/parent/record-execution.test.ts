@@ -120,7 +120,7 @@ test('a recording only adds source lines, and is dropped if the run diverges', a
   const placed = await addEvidence(judged, forgetful, runner, 'proof');
   expect(placed).toEqual({
     ...judged,
-    failure: { ...judged.failure, evidenceLines, code, failedCalls: [] },
+    failure: { ...judged.failure, evidenceLines, code, failedCalls: [], longWaits: [] },
   });
   const told = { scenario: judged.id, seed: 'another seed', studentLabs: [] };
   expect(await tryRecording(runner, forgetful, told, trace.run, 'proof')).toBe('differs');
