@@ -36,8 +36,10 @@ async function openStep(lab: string, step: string, files: StoredFiles = {}): Pro
   const profile = await openProfile(browser, { viewport: { width: 1366, height: 768 } });
   const items = Object.entries(files).map(([file, text]) => [`partial-failure:file:${file}`, text]);
   const json = JSON.stringify(Object.fromEntries(items));
-  await profile.addScript(`if (localStorage.length === 0) Object.assign(localStorage, ${json})`);
-  const tab = await profile.openTab(path.join(folder, `${lab}-editor.html`));
+  // If an init script touches the storage of a file: page, Chromium sometimes loses it on a reload.
+  const tab = await profile.openTab(path.join(folder, 'glossary.html'));
+  await tab.evaluate(`void Object.assign(localStorage, ${json})`);
+  await tab.goto(tab.url().replace('glossary.html', `${lab}-editor.html`));
   await tab.click(`label:has(#step-${step})`);
   return tab;
 }
