@@ -29,7 +29,7 @@ export const checkLint = (folder = '.'): Promise<Problem[]> =>
 export async function checkTypes(): Promise<Problem[]> {
   await installPackages(path.join(ROOT, 'grader/site/editor'), 'the packages of the editor');
   const pages = ['viewer/page', 'site/page', 'site/figures/page', 'site/editor'];
-  const projects = ['labs', '.', ...pages.map((folder) => `grader/${folder}`)];
+  const projects = ['labs', 'grader', ...pages.map((folder) => `grader/${folder}`)];
   // The checks already fill the cores, and the compiler's threads would repeat each other's work.
   const runs = projects.map((project) =>
     runTool('typescript', 'tsc', '-p', project, '--singleThreaded'),
