@@ -11,10 +11,13 @@ import {
   findCurrentLab,
   readBestScore,
   readLastReport,
+  readSavedReport,
 } from './saved/grade-reports.ts';
 import { readLabHistory } from './saved/history-files.ts';
 import { hashLabCode } from './saved/program-files.ts';
 import { ASSIGNED_LABS, type Lab, type Part } from '../labs/index.ts';
+import { studentEntry } from '../course/paths.ts';
+import { isEditedPart } from '../engine/parent/submission/untouched-lab.ts';
 
 /** A student's progress in one lab. */
 export type CourseState = {
@@ -76,6 +79,13 @@ export function readLabProgress(lab: Lab): LabProgress {
     ...(best > points && { best }),
   };
 }
+
+/** Git ignores `.grades`, so a second computer gets the student's code without its results. */
+export const lacksResults = ({ lab, points, status }: LabProgress): boolean =>
+  points === 0 &&
+  status.startedParts.length === 0 &&
+  !readSavedReport(lab) &&
+  lab.parts.some((part) => isEditedPart(lab, part, studentEntry(lab), { missing: [] }));
 
 export const createEmptyProgress = (): Progress => ({
   labs: ASSIGNED_LABS.filter(isInStudentCopy).map((lab) => ({

@@ -22,29 +22,13 @@ import { detectStyle, wrapText, type TerminalStyle } from '../../formats/text/te
 import { createPrinter } from '../terminal/printer.ts';
 import { isPassed } from '../../engine/parent/score/part-state.ts';
 import type { CommandLine } from '../declarations/index.ts';
+import { choosePuzzleParts, findPassedParts } from '../../practice/puzzles/puzzle-parts.ts';
 
 /**
  * The most puzzles to offer for a lab or part. Each required part of Lab 3 offers this many,
  * counting the puzzles that it takes from earlier parts.
  */
 export const MAX_PUZZLES = 10;
-
-const findPassedParts = ({ lab }: GradeTarget, record: StepRecord): Part[] =>
-  lab.parts.filter(({ steps }) => steps.every(({ id }) => record.has(id)));
-
-/**
- * Chooses the lab parts to take puzzles from. Puzzles reveal the solution, so the student must have
- * passed each part. The requested part comes first, and earlier parts supply more puzzles if
- * needed.
- */
-export function choosePuzzleParts(target: GradeTarget, record: StepRecord): readonly Part[] {
-  const { lab, part } = target;
-  const passed = findPassedParts(target, record);
-  const shown = passed.filter((one) => findPartsToPass(lab, passed, one).length === 0);
-  if (!part) return shown;
-  if (!shown.includes(part)) return [];
-  return part.independent ? [part] : shown.slice(0, shown.indexOf(part) + 1).toReversed();
-}
 
 /** Explains which parts the student must pass to unlock the puzzles. */
 function describePartsToPass(target: GradeTarget, record: StepRecord): string {

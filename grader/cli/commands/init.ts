@@ -2,7 +2,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { quoteForShell } from '../../util/quote-for-shell.ts';
 import { UsageError } from '../../util/usage-error.ts';
-import { formatCommand, formatFlags } from '../../course/format-command.ts';
+import {
+  formatCommand,
+  formatFlags,
+  IF_SCRIPTS_ARE_DISABLED,
+} from '../../course/format-command.ts';
 import { ROOT } from '../../course/paths.ts';
 import { findCurrentLab } from '../../practice/saved/grade-reports.ts';
 import { describeWriteError } from '../../util/write-errors.ts';
@@ -158,12 +162,15 @@ export async function initCommand({ words, flags }: CommandLine<'init'>): Promis
   let report: WorkspaceReport = { included: [], warnings: [] };
   const files = await planWorkspace(choices, (lines) => (report = lines));
   tryWriting(typed, () => writeWorkspace(folder, files));
+  const current = findCurrentLab(labs);
   const lines = [
     `${typed} is a workspace with ${labs.map(({ id }) => id).join(', ')}: ${files.size} files.`,
     'It has its own copy of the course. To get started, run:',
     '',
     `  cd ${quoteForShell(typed)}`,
-    `  npm run grade ${(findCurrentLab(labs) ?? labs[0])?.id}`,
+    `  npm start${current ? ` ${current.id}` : ''}`,
+    '',
+    IF_SCRIPTS_ARE_DISABLED,
     ...describeProtection(choices),
     ...(report.included.length > 0 ? ['', ...report.included] : []),
   ];

@@ -1,19 +1,9 @@
-import { readProgress, type LabProgress } from '../../practice/read-progress.ts';
+import { lacksResults, readProgress } from '../../practice/read-progress.ts';
 import { progressLines } from '../../formats/text/progress-lines.ts';
 import { detectStyle } from '../../formats/text/terminal-style.ts';
 import { createPrinter } from '../terminal/printer.ts';
-import { isEditedPart } from '../../engine/parent/submission/untouched-lab.ts';
-import { studentEntry } from '../../course/paths.ts';
-import { readSavedReport } from '../../practice/saved/grade-reports.ts';
 import { readScenarioRecord } from '../../practice/saved/scenario-record.ts';
 import { findPartsWithOldTests } from '../../practice/saved/tests-record.ts';
-
-/** Git ignores `.grades`, so a second computer gets the student's code without its results. */
-const lacksResults = ({ lab, points, status }: LabProgress): boolean =>
-  points === 0 &&
-  status.startedParts.length === 0 &&
-  !readSavedReport(lab) &&
-  lab.parts.some((part) => isEditedPart(lab, part, studentEntry(lab), { missing: [] }));
 
 /** `npm run progress` summarizes the saved results without running any scenarios. */
 export function progressCommand(): Promise<number> {

@@ -106,20 +106,25 @@ export function showPlainProgram(lab: Lab): void {
   createPrinter(style)(...offerProgram(lab, { name: lab.id, files, subject }, style), '');
 }
 
+/** Formats a worked answer, and writes its program. */
+export function workedAnswerLines(lab: Lab, answer: Answer, style: TerminalStyle): string[] {
+  const imports = describeHiddenImports(answer.page);
+  return [
+    ...answerLines(answer.page, style, (href) => resolveLink(answer, href)),
+    style.bold('The whole program'),
+    '',
+    ...(imports === undefined ? [] : [...wrapText(imports, style.width), '']),
+    ...offerProgram(lab, createAnswerOffer(lab, answer), style),
+  ];
+}
+
 /** Prints a step's worked answer, or lists the answers of a part. @throws UsageError */
 export function showAnswer(target: GradeTarget): void {
   const { lab, part, step } = target;
   const style = detectStyle();
   const print = createPrinter(style);
   const answer = findAnswer(target);
-  if (answer) {
-    print(...answerLines(answer.page, style, (href) => resolveLink(answer, href)));
-    print(style.bold('The whole program'), '');
-    const imports = describeHiddenImports(answer.page);
-    if (imports !== undefined) print(...wrapText(imports, style.width), '');
-    print(...offerProgram(lab, createAnswerOffer(lab, answer), style));
-    return;
-  }
+  if (answer) return print(...workedAnswerLines(lab, answer, style));
   const ofPart = readAnswers(lab).filter((listed) => listed.part.id === part?.id);
   if (step || ofPart.length === 0) throw new UsageError(NO_ANSWER);
   print(

@@ -7,6 +7,7 @@ import {
 import { joinNames } from '../../kit/values.ts';
 import type { FinishedGrade } from './finished-grade.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
+import { adviseGrading } from './advise-grading.ts';
 
 /** Lists the failing steps that this run left out, and that come before a step that it passed. */
 export function listSkippedSteps(
@@ -24,7 +25,7 @@ export function listSkippedSteps(
 export function skippedStepLines(
   { result: { lab }, outdatedFailures = [] }: FinishedGrade,
   skipped: readonly StepStatus[],
-  { width, yellow }: TerminalStyle,
+  style: TerminalStyle,
 ): string[] {
   const [first, ...others] = skipped;
   if (!first) return [];
@@ -36,6 +37,6 @@ export function skippedStepLines(
   const state = isCurrent
     ? `still ${isOne ? 'fails' : 'fail'}`
     : `failed when ${isOne ? 'it was' : 'they were'} last graded`;
-  const command = `To grade ${first.id}: npm run grade ${lab.id}${first.id.toLowerCase()}`;
-  return wrapText(`${subject} ${state}. ${command}`, width).map(yellow);
+  const command = `To grade ${first.id}: ${adviseGrading(lab.id + first.id.toLowerCase(), style)}`;
+  return wrapText(`${subject} ${state}. ${command}`, style.width).map(style.yellow);
 }

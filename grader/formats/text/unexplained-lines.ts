@@ -14,6 +14,7 @@ import type { FinishedGrade } from './finished-grade.ts';
 import { formatCount } from './format-count.ts';
 import { truncateLine } from './grade-lines.ts';
 import { wrapText, type TerminalStyle } from './terminal-style.ts';
+import { findFinishedStep } from './achievement-lines.ts';
 
 const MAX_MESSAGE_WIDTH = 200;
 
@@ -31,12 +32,17 @@ export function findQuotedFailure<T extends ResultSummary>(
 }
 
 /** Says how far a step is, in a sentence that is true whether or not the step has been written. */
-export function describeStepSoFar(step: string, rows: readonly ResultSummary[]): string {
+export function describeStepSoFar(
+  step: string,
+  rows: readonly ResultSummary[],
+  quotesFailure = true,
+): string {
   const own = rows.filter(({ steps }) => steps.includes(step));
   const count = `${own.filter(isPassed).length} of ${formatCount(own.length, 'scenario')}`;
   const opening = `So far, step ${step} passes ${count}`;
   const first = findQuotedFailure(step, rows);
   if (!first) return `${opening}${own.every(isPassed) ? '' : ', because it reaches a todo'}.`;
+  if (!quotesFailure) return `${opening}.`;
   const name = own.includes(first) ? first.id : `${first.id} (${first.steps[0]})`;
   const text = first.failure?.text?.replaceAll(/\s+/g, ' ');
   const ending = text ? `: ${truncateLine(text, MAX_MESSAGE_WIDTH)}` : '.';
@@ -49,7 +55,8 @@ export const offerExplanation = (step: string, rows: readonly ResultSummary[]): 
     ? [`If you have already written ${step}, grading that step by itself explains the failure.`]
     : [];
 
-export function unexplainedLines({ result, cards }: FinishedGrade, style: TerminalStyle): string[] {
+export function unexplainedLines(finished: FinishedGrade, style: TerminalStyle): string[] {
+  const { result, cards } = finished;
   if (!cards) return [];
   const { rows, parts, omitted, unstartedStep } = result;
   const unimplemented = listUnimplementedParts(parts);
@@ -61,10 +68,12 @@ export function unexplainedLines({ result, cards }: FinishedGrade, style: Termin
     summarizeResult(unexplained.find(({ id }) => id === row.id) ?? row),
   );
   const others = new Set(unexplained.flatMap(({ steps }) => steps).filter((id) => id !== step));
+  // A student who has just passed a step hasn't begun the next, so its failure would only alarm.
+  const quotesFailure = findFinishedStep(finished) === undefined;
   return [
     ...(step === undefined
       ? []
-      : [describeStepSoFar(step, summaries), ...offerExplanation(step, summaries)]),
+      : [describeStepSoFar(step, summaries, quotesFailure), ...offerExplanation(step, summaries)]),
     ...(others.size > 0
       ? [`Later steps that don't pass yet include ${joinNames([...others].toSorted())}.`]
       : []),

@@ -42,10 +42,13 @@ export async function runCompiler(
   project: string,
   timeoutMs?: number,
   flags: readonly string[] = [],
+  signal?: AbortSignal,
 ): Promise<CompilerResult> {
   const child = spawn(await findCompiler(), ['-p', project, '--pretty', 'false', ...flags], {
     cwd: WORKSPACE,
     stdio: ['ignore', 'pipe', 'pipe'],
+    signal,
+    killSignal: 'SIGKILL',
   });
   const kill = (): void => void child.kill('SIGKILL');
   process.once('exit', kill);
@@ -115,12 +118,17 @@ function writeProject(lab: Lab, entry: string, options: object): string {
   return writeCached(JSON.stringify(project), 'json');
 }
 
-async function compile(lab: Lab, entry: string, options: object): Promise<CompilerResult> {
+async function compile(
+  lab: Lab,
+  entry: string,
+  options: object,
+  signal?: AbortSignal,
+): Promise<CompilerResult> {
   const project = writeProject(lab, entry, options);
   // Check only what has changed, and leave the other cores for the scenarios.
   const cache = project.replace(/json$/, 'tsbuildinfo');
   const flags = ['--incremental', '--tsBuildInfoFile', cache, '--singleThreaded'];
-  return runCompiler(project, COMPILER_TIMEOUT, flags);
+  return runCompiler(project, COMPILER_TIMEOUT, flags, signal);
 }
 
 function parseDiagnostic(text: string): TypeDiagnostic[] {
@@ -134,11 +142,15 @@ function parseDiagnostic(text: string): TypeDiagnostic[] {
  * Returns the type errors in the files of `entry`'s folder that it imports. They don't affect the
  * score, so there are none if the compiler can't run, for example on a full disk.
  */
-export async function findTypeErrors(lab: Lab, entry: string): Promise<SourceError[]> {
+export async function findTypeErrors(
+  lab: Lab,
+  entry: string,
+  signal?: AbortSignal,
+): Promise<SourceError[]> {
   // A workspace can be graded before `npm install` has run, but it can't be type-checked.
   if (!fs.existsSync(path.join(WORKSPACE, 'node_modules'))) return [];
   const check = (options: object): Promise<Partial<CompilerResult>> =>
-    compile(lab, entry, options).catch(() => ({}));
+    compile(lab, entry, options, signal).catch(() => ({}));
   const parse = ({ lines = [] }: Partial<CompilerResult>): TypeDiagnostic[] =>
     lines
       .flatMap(parseDiagnostic)

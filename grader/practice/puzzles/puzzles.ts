@@ -6,13 +6,7 @@ import { finishGrade, grade, openLabPool, type Grade } from '../../engine/parent
 import { loadMutants, type Mutant } from '../../programs/implementations.ts';
 import { listDependencyLabs } from '../../engine/parent/submission/dependency-labs.ts';
 import { readCourseSources } from '../../course/course-sources.ts';
-import {
-  gradingFolder,
-  labFolder,
-  mutantFolder,
-  PUZZLES_FOLDER,
-  solutionFolder,
-} from '../../course/paths.ts';
+import { labFolder, mutantFolder, PUZZLES_FOLDER, solutionFolder } from '../../course/paths.ts';
 import { addToRecord, readRecord } from '../saved/record-file.ts';
 import type { LabKit } from '../../kit/lab-kit.ts';
 import {
@@ -26,6 +20,7 @@ import { listIndexImports, makePuzzle, type Puzzle, type SourceFiles } from './p
 import { chooseVisibility, findPartsUpTo } from './shown-files.ts';
 import type { Lab, Part } from '../../kit/manifest.ts';
 import { renameWithRetry } from '../../util/rename-with-retry.mjs';
+import { findPuzzleList } from './puzzle-parts.ts';
 
 export type NamedPuzzle = PartialPuzzle & {
   /** The mutant's name, which gives the bug away. */
@@ -58,7 +53,7 @@ function readSolution(lab: Lab): SourceFiles {
  * by number, so new puzzles must not be inserted between existing ones.
  */
 export function listPuzzleNames(lab: Lab): string[] {
-  const file = path.join(gradingFolder(lab), 'puzzles.txt');
+  const file = findPuzzleList(lab);
   return fs.existsSync(file) ? (fs.readFileSync(file, 'utf8').match(/\S+/g) ?? []) : [];
 }
 

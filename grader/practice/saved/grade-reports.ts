@@ -227,7 +227,7 @@ export const markReportOutdated = (lab: Lab): void => writeFileAtomic(resetMark(
 
 export const isResetSinceGrading = (lab: Lab): boolean => fs.existsSync(resetMark(lab.id));
 
-const findChangeTime = (file: string): number =>
+export const findChangeTime = (file: string): number =>
   fs.existsSync(file) ? fs.statSync(file).mtimeMs : 0;
 
 /** When a lab was last graded or reset, or 0 if it never was. */

@@ -3,8 +3,8 @@
  * grading runs can't overwrite each other's results.
  *
  * Each record's format is documented where its name is defined: `scores.txt` and `LAB.reset` in
- * grade-reports.ts, `stamps.txt` in pass-record.ts, and the others in the `*-record.ts` files with
- * their names, such as `steps.txt` in step-record.ts.
+ * grade-reports.ts, `stamps.txt` in pass-record.ts, `LAB.position` in position-file.ts, and the
+ * others in the `*-record.ts` files with their names, such as `steps.txt` in step-record.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -27,12 +27,16 @@ export type StepCards = Readonly<Record<string, StepCard>>;
 const toPlainText = (markdown: string): string =>
   markdown.replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1').replaceAll(/[`*]/g, '');
 
-function findAnchor(assignment: string, name: string): string | undefined {
-  const [, heading] = new RegExp(`^#+ (${name}: .*)`, 'm').exec(assignment) ?? [];
-  return heading
-    ?.toLowerCase()
+/** Converts a heading to the anchor that links use for it. */
+export const toAnchor = (heading: string): string =>
+  heading
+    .toLowerCase()
     .replaceAll(/[^\w -]/g, '')
     .replaceAll(' ', '-');
+
+function findAnchor(assignment: string, name: string): string | undefined {
+  const [, heading] = new RegExp(`^#+ (${name}: .*)`, 'm').exec(assignment) ?? [];
+  return heading && toAnchor(heading);
 }
 
 /** Reads a row such as "| A1 | TASK | `npm run grade lab1a1` passes: OUTCOME. |". */

@@ -4,7 +4,7 @@ import type { Import } from './scan-imports.ts';
 
 /** It imports each command on demand, so `grade` loads only its static imports. */
 const MAIN = 'grader/cli/main.ts';
-const GRADE = 'grader/cli/commands/grade/grade.ts';
+const GRADE = 'grader/cli/commands/grade.ts';
 const EXTRAS = /^grader\/(class|site)\//;
 
 /** @param imports with each `#` alias resolved */

@@ -103,6 +103,8 @@ class WindowsTest {
     fs.writeFileSync(path.join(handout, 'Übersicht.md'), 'Week 2\n');
     const updated = this.#type(own, 'update', this.#wine.name(handout));
     this.#expect('update takes a newer handout', updated, 0, /1 file replaced, 1 added.*/);
+    const started = this.#type(own, 'start', 'lab1a1');
+    this.#expect('npm start grades a step', started, 0, /^.*Step A1 passes.*/m);
     const graded = this.#type(own, 'grade', 'lab1a', '--', ...ONE_SEED);
     this.#expect('the work is still there, and passes', graded, 0, /^.*\b(\d+) ?(\/|of) ?\1\b.*/m);
   }

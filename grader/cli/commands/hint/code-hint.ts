@@ -26,12 +26,13 @@ export async function findCodeHint(topic: StepTopic, style: TerminalStyle): Prom
   try {
     const { options, report } = await replaySavedFailure(capsule, lab, 'proof');
     const { row, recording, whyNoRecording } = report;
+    const advice = style.hasKeys ? 'Press r to grade it.' : 'Grade again.';
     if (row.verdict === 'pass')
-      return say('Your code has changed, and this run now passes. Grade again.');
+      return say(`Your code has changed, and this run now passes. ${advice}`);
     const violation = row.failure?.violation;
     if (!violation || violation.rule !== rule) {
       const change = violation ? `breaks ${violation.rule}` : 'ends differently';
-      return say(`Your code has changed, and this run now ${change}. Grade again.`);
+      return say(`Your code has changed, and this run now ${change}. ${advice}`);
     }
     if (!recording) return say(describeNoCode(whyNoRecording), `See the full run: ${command}`);
     const more = say(`More code: ${formatCommand(`replay ${capsule}`, '--code')}`);

@@ -87,9 +87,7 @@ test("after a part's last step, the recheck ends the part", async () => {
   const out = await readUntil(watching, 'Next: step');
   watching.stdin?.write('q');
   await once(watching, 'close');
-  expect(out).toMatch(
-    /check all of part C[^]*checked again, and passed.\nPart C is complete.\n.*1\.4/,
-  );
+  expect(out).toMatch(/checked again, and passed.\nPart C is complete.\n.*1\.4/);
 });
 
 test("watch mode runs a suite's scenarios without revealing hidden ones", async () => {

@@ -6,7 +6,7 @@ import {
   findChanges,
   readSourceState,
   SourceWatcher,
-} from '../../../cli/commands/grade/source-watcher.ts';
+} from '../../../cli/commands/session/source-watcher.ts';
 import { createTestFolder } from '../../support/temp-folder.ts';
 
 let folder: string;

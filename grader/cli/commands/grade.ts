@@ -1,54 +1,50 @@
 import fs from 'node:fs';
-import { GraderFault } from '../../../util/grader-fault.ts';
-import type { GradeEvent } from '../../../engine/parent/score/grade-events.ts';
-import type { GradedScenario } from '../../../engine/parent/score/score.ts';
-import { ASSERTION } from '../../../engine/run/verdict.ts';
-import { formatCommand } from '../../../course/format-command.ts';
-import { readCourseVersion } from '../../../course/course-release.ts';
-import { loadKit } from '../../../labs/run-scenario.ts';
-import { escapeControlChars } from '../../../util/escape-control-chars.ts';
-import { isInStudentCopy } from '../../../course/install/handout.ts';
-import { quoteForShell } from '../../../util/quote-for-shell.ts';
-import { UsageError } from '../../../util/usage-error.ts';
-import type { GradeTarget, Part } from '../../../kit/manifest.ts';
-import { LABS, type Lab } from '../../../labs/index.ts';
-import { visibilityOf } from '../../../engine/parent/score/hide-scenarios.ts';
-import { listPieces } from '../../../engine/parent/scenarios/choose-scenarios.ts';
-import type { CustomSuite } from '../../../suites/load-suite.ts';
-import { readSuite, type SuiteEntry } from '../../../engine/parent/scenarios/suite.ts';
-import { requireReferences } from '../../../suites/references.ts';
-import { ReportOutput } from './report-output.ts';
-import { NoSubmissionError, readTypedEntry } from '../../args/typed-entry.ts';
+import type { GradeEvent } from '../../engine/parent/score/grade-events.ts';
+import type { GradedScenario } from '../../engine/parent/score/score.ts';
+import { ASSERTION } from '../../engine/run/verdict.ts';
+import { formatCommand } from '../../course/format-command.ts';
+import { loadKit } from '../../labs/run-scenario.ts';
+import { isInStudentCopy } from '../../course/install/handout.ts';
+import { quoteForShell } from '../../util/quote-for-shell.ts';
+import { UsageError } from '../../util/usage-error.ts';
+import type { GradeTarget, Part } from '../../kit/manifest.ts';
+import { LABS, type Lab } from '../../labs/index.ts';
+import { visibilityOf } from '../../engine/parent/score/hide-scenarios.ts';
+import { listPieces } from '../../engine/parent/scenarios/choose-scenarios.ts';
+import type { CustomSuite } from '../../suites/load-suite.ts';
+import { readSuite, type SuiteEntry } from '../../engine/parent/scenarios/suite.ts';
+import { ReportOutput } from './grade/report-output.ts';
 import {
   listGradedLabs,
   loadTypedSuite,
   resolveAssignment,
   type Assignment,
-} from '../../args/assignment.ts';
-import { findScenario, listScenarioIds } from '../../args/typed-scenario.ts';
-import { findDifference, readEarlierReport, verifyLines } from './verify-report.ts';
-import { readSingleName } from '../../args/args.ts';
-import { LiveReport } from '../../terminal/live-report.ts';
-import { findFirstSavedFailure } from '../../../formats/text/failures.ts';
-import { gradeReportLines } from '../../../formats/text/grade-report.ts';
-import { screenReportLines } from '../../../formats/text/screen-report.ts';
-import { findNextLab, labLine, totalLines } from '../../../formats/text/overview.ts';
-import { runGrade, type GradeOutcome } from './run-grade.ts';
-import { NOTHING_TO_SHOW, showFailurePage } from '../../terminal/run-page.ts';
-import { assertHasLab, parseSum, targetNames } from '../../args/targets.ts';
-import { detectStyle, type TerminalStyle } from '../../../formats/text/terminal-style.ts';
-import { showSecondLook } from './second-look.ts';
-import { watchGrade } from './watch.ts';
-import { isUntouchedLab } from '../../../engine/parent/submission/untouched-lab.ts';
-import { studentEntry } from '../../../course/paths.ts';
-import { createPrinter } from '../../terminal/printer.ts';
-import { isNotStarted } from '../../../engine/parent/score/part-state.ts';
-import { exitCodeForStartedParts } from './exit-code.ts';
-import { trySettingCurrentLab } from './save-grade.ts';
-import { readGradeRequest, type GradeRequest } from './grade-request.ts';
-import type { CommandLine, Flags } from '../../declarations/index.ts';
-import { readProgress, type Progress } from '../../../practice/read-progress.ts';
-import { computeGradeStatus } from '../../../formats/text/finished-grade.ts';
+} from '../args/assignment.ts';
+import { findScenario, listScenarioIds } from '../args/typed-scenario.ts';
+import { findDifference, readEarlierReport, verifyLines } from './grade/verify-report.ts';
+import { readSingleName } from '../args/args.ts';
+import { LiveReport } from '../terminal/live-report.ts';
+import { findFirstSavedFailure } from '../../formats/text/failures.ts';
+import { gradeReportLines } from '../../formats/text/grade-report.ts';
+import { screenReportLines } from '../../formats/text/screen-report.ts';
+import { findNextLab, labLine, totalLines } from '../../formats/text/overview.ts';
+import { runGrade, type GradeOutcome } from './grade/run-grade.ts';
+import { NOTHING_TO_SHOW, showFailurePage } from '../terminal/run-page.ts';
+import { assertHasLab, parseSum, targetNames } from '../args/targets.ts';
+import { detectStyle } from '../../formats/text/terminal-style.ts';
+import { showSecondLook } from './grade/second-look.ts';
+import { readRequest } from './grade/read-request.ts';
+import { titleLine } from './grade/title-line.ts';
+import { watchTarget } from './session/run-session.ts';
+import { isUntouchedLab } from '../../engine/parent/submission/untouched-lab.ts';
+import { studentEntry } from '../../course/paths.ts';
+import { createPrinter } from '../terminal/printer.ts';
+import { isNotStarted } from '../../engine/parent/score/part-state.ts';
+import { exitCodeForStartedParts } from './grade/exit-code.ts';
+import { trySettingCurrentLab } from './grade/save-grade.ts';
+import type { CommandLine, Flags } from '../declarations/index.ts';
+import { readProgress, type Progress } from '../../practice/read-progress.ts';
+import { computeGradeStatus } from '../../formats/text/finished-grade.ts';
 
 /** Flags that require a single lab. */
 const SINGLE_LAB_FLAGS = [
@@ -89,7 +85,8 @@ export async function gradeCommand(
   if (lab && !suite && !isInStudentCopy(lab)) assertHasLab(lab);
   const asked = lab ? { ...flags, only: word } : flags;
   const target = lab ? { lab } : parseSum(word, ids);
-  return gradeOne(await resolveAssignment(target, asked, suite), asked);
+  const assignment = await resolveAssignment(target, asked, suite);
+  return flags.watch ? watchTarget(assignment, asked) : gradeOne(assignment, asked);
 }
 
 /**
@@ -145,38 +142,14 @@ async function gradeAll(flags: Flags<'grade'>): Promise<number> {
   return Math.max(...grades.map(exitCodeForStartedParts));
 }
 
-/** Reads the request. Writes an error report for a bad upload, since platforms need one. */
-async function readRequest(
-  assignment: Assignment,
-  flags: Flags<'grade'>,
-  output?: ReportOutput,
-  earlier?: GradeRequest['earlier'],
-): Promise<GradeRequest> {
-  const { target, suite } = assignment;
-  try {
-    const [reference] = suite && flags.solution ? requireReferences(suite) : [];
-    const entry = reference
-      ? { entry: reference.entry, remarks: [] }
-      : await readTypedEntry(target.lab, flags);
-    return readGradeRequest(assignment, flags, entry, earlier);
-  } catch (error) {
-    if (error instanceof NoSubmissionError) output?.refuse(error.message);
-    else if (error instanceof GraderFault || !(error instanceof UsageError)) output?.fail(error);
-    else output?.withdraw();
-    throw error;
-  }
-}
-
 async function gradeOne(assignment: Assignment, flags: Flags<'grade'>): Promise<number> {
   const { target, suite } = assignment;
   const style = detectStyle();
   // The output may replace the report to verify.
   const earlier = flags.verify === undefined ? undefined : readEarlierReport(flags.verify);
   // Open the output first, because reading an upload can crash too.
-  const output = flags.watch ? undefined : await openOutput(target, flags, suite);
+  const output = await openOutput(target, flags, suite);
   const request = await readRequest(assignment, flags, output, earlier);
-  const title = titleLine(assignment, flags, style);
-  if (flags.watch) return watchGrade(request, title);
   const print = output?.isPrinted ? () => {} : createPrinter(style);
   const live = new LiveReport(
     style,
@@ -184,7 +157,7 @@ async function gradeOne(assignment: Assignment, flags: Flags<'grade'>): Promise<
     chooseUrgent(target, flags),
   );
   const kit = suite?.kit ?? (await loadKit(target.lab.id));
-  print(title);
+  print(titleLine(assignment, flags, style));
   const started = performance.now();
   try {
     const finished = await runGrade(request, (event) => live.show(event, kit));
@@ -192,7 +165,7 @@ async function gradeOne(assignment: Assignment, flags: Flags<'grade'>): Promise<
     const { result, report } = finished;
     print(
       ...(request.fitsScreen
-        ? screenReportLines(finished, kit, style)
+        ? screenReportLines(finished, kit, style, style.height)
         : gradeReportLines(finished, kit, style, request.isVerbose, 'whole')),
     );
     if (flags.open) {
@@ -270,21 +243,4 @@ async function openOutput(
 ): Promise<ReportOutput | undefined> {
   if (!flags.json && flags.format === undefined && flags.output === undefined) return undefined;
   return new ReportOutput(target.lab, await countPoints(target, suite), flags);
-}
-
-function titleLine(
-  { target, suite, hasDefaultTests }: Assignment,
-  flags: Flags<'grade'>,
-  style: TerminalStyle,
-): string {
-  const { id, title, folder } = target.lab;
-  const tests = suite && hasDefaultTests ? ", your instructor's tests" : '';
-  const what = flags.solution
-    ? 'the solution'
-    : escapeControlChars(flags.entry ?? `labs/${folder}`);
-  const below = flags.base === undefined ? '' : `, --base ${escapeControlChars(flags.base)}`;
-  const version = `  course ${readCourseVersion()}  Node ${process.versions.node}`;
-  return (
-    style.bold(`Lab ${id.slice(3)}  ${title}`) + style.dim(`  ${what}${below}${tests}${version}`)
-  );
 }
