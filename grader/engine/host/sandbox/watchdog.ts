@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { Session } from 'node:inspector';
+import { createInterface } from 'node:readline';
 import { parentPort, workerData } from 'node:worker_threads';
 import { SUBMISSION_FILE } from '../../language/evaluate.ts';
 import { FIRST_MONITOR } from '../../run/checkers.ts';
@@ -58,6 +59,8 @@ export const CHECKED_EVENTS_SLOT = 12;
 export const EVENT_LIMIT_SLOT = 13;
 /** Holds the checker that is running, such as a rule (Int32Array). */
 export const CHECKER_SLOT = 14;
+/** Holds the number of the last task that the parent no longer wants (Int32Array). */
+export const DROPPED_TASK_SLOT = 15;
 export const SHARED_BYTES = 64;
 
 /**
@@ -88,6 +91,19 @@ function exitWithParent(): void {
   setInterval(() => {
     if (!isAlive(parentPid)) process.kill(process.pid, 'SIGKILL');
   }, CHECK_INTERVAL_MS);
+}
+
+/**
+ * The parent writes a task's number to the standard input to cancel it. A busy main thread reads no
+ * messages, so this thread passes the number on in shared memory.
+ */
+function listenForDroppedTasks({ sharedMemory }: WatchdogData): void {
+  const ints = new Int32Array(sharedMemory);
+  const input = fs.createReadStream('', { fd: 0 });
+  createInterface({ input })
+    .on('line', (line) => Atomics.store(ints, DROPPED_TASK_SLOT, Number(line)))
+    // Without this pipe, the parent kills the host instead.
+    .on('error', () => {});
 }
 
 const takeSample = (ints: Int32Array, floats: Float64Array): HostSample => ({
@@ -209,5 +225,6 @@ function captureMainStack(): Promise<string> {
 
 if (workerData) {
   exitWithParent();
+  listenForDroppedTasks(workerData as WatchdogData);
   watchMainThread(workerData as WatchdogData);
 }

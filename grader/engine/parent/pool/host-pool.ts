@@ -9,6 +9,8 @@ export type Host = {
   /** Resolves when the host is ready, or with the reason why it failed to start. */
   start(): Promise<TaskOutcome<Task> | { kind: 'ready' }>;
   run(code: string, task: Task): Promise<TaskOutcome<Task>>;
+  /** Makes the running task end soon, with any outcome. The host stays usable if it can. */
+  dropTask?(): void;
   end(): void;
   readonly hasEnded: boolean;
   readonly taskCount: number;
@@ -158,14 +160,15 @@ export class HostPool {
   }
 
   /**
-   * Cancels all queued and running tasks, whose promises never settle. A run can take arbitrarily
-   * long, so busy hosts are killed and fresh ones take the next tasks.
+   * Cancels all queued and running tasks, whose promises never settle. A host that can drop its
+   * task is kept, because its code has been optimized by then. Any other busy host is killed.
    */
   cancelTasks(): void {
     this.#queue.length = 0;
     for (const [queued, host] of this.#running) {
       queued.isCanceled = true;
-      host?.end();
+      if (host?.dropTask) host.dropTask();
+      else host?.end();
     }
   }
 

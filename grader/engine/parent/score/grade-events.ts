@@ -17,8 +17,8 @@ export type GradeEvent =
   | { readonly type: 'row'; readonly row: GradedScenario }
   /**
    * The first failure so far has been explained. `grade` is provisional: it lists the unfinished
-   * scenarios as passing.
+   * scenarios as passing. If `isPreview` is set, a shrunk run follows, perhaps of another scenario.
    */
-  | { readonly type: 'explained'; readonly grade: Grade }
+  | { readonly type: 'explained'; readonly grade: Grade; readonly isPreview?: true }
   /** Progress in shrinking failing runs. `done` is the number finished, and `of` is the total. */
   | { readonly type: 'shrunk'; readonly done: number; readonly of: number };
