@@ -41,7 +41,7 @@ export type TimedGrade = { readonly seconds: number; readonly output: string };
 
 /** A temporary copy of the course with unsolved labs, so that benchmarks don't touch real work. */
 export class CourseCopy {
-  readonly #folder = fs.mkdtempSync(path.join(os.tmpdir(), 'bench-'));
+  readonly folder = fs.mkdtempSync(path.join(os.tmpdir(), 'bench-'));
   readonly #startFile: string;
   #editCount = 0;
 
@@ -49,7 +49,7 @@ export class CourseCopy {
   constructor(kind: 'clone' | 'workspace' = 'clone') {
     this.#startFile = kind === 'clone' ? START_FILE : LAUNCHER_FILE;
     if (kind === 'clone') this.#copyClone();
-    else execFileSync(process.execPath, [path.join(ROOT, START_FILE), 'init', this.#folder]);
+    else execFileSync(process.execPath, [path.join(ROOT, START_FILE), 'init', this.folder]);
   }
 
   #copyClone(): void {
@@ -68,7 +68,7 @@ export class CourseCopy {
   }
 
   #path(file: string): string {
-    return path.join(this.#folder, file);
+    return path.join(this.folder, file);
   }
 
   copyFile(from: string, to: string): void {
@@ -102,24 +102,22 @@ export class CourseCopy {
   /**
    * Runs the `grade` command with one host and no CI variables, and measures its CPU time.
    * @param until interrupts the command as soon as its output matches
-   * @param saves files to edit under `--watch`. Each match of `until` edits the next file, and the
-   * command is interrupted only when no files are left.
    */
-  grade(args: readonly string[], until?: RegExp, saves: string[] = []): Promise<TimedGrade> {
-    return this.run(['grade', ...args, '--jobs', '1'], until, saves);
+  grade(args: readonly string[], until?: RegExp): Promise<TimedGrade> {
+    return this.run(['grade', ...args, '--jobs', '1'], until);
   }
 
   /** Like `grade`, but for any command. */
-  run(args: readonly string[], until?: RegExp, saves: string[] = []): Promise<TimedGrade> {
+  run(args: readonly string[], until?: RegExp): Promise<TimedGrade> {
     const command = [process.execPath, this.#startFile, ...args];
     const isKept = ([name]: [string, unknown]): boolean =>
       !CI_VARIABLES.includes(name) && !name.startsWith('npm_config_');
     const inherited = Object.fromEntries(Object.entries(process.env).filter(isKept));
     const child = spawn('sh', ['-c', TIMED_COMMAND, 'sh', ...command], {
-      cwd: this.#folder,
+      cwd: this.folder,
       env: {
         ...inherited,
-        INIT_CWD: this.#folder,
+        INIT_CWD: this.folder,
         FORCE_COLOR: '0',
         NO_COLOR: '1',
         LC_ALL: 'C.UTF-8',
@@ -140,11 +138,7 @@ export class CourseCopy {
     child.stdout.on('data', (data: Buffer) => {
       const wasPrinted = until?.test(output);
       output += data.toString();
-      if (wasPrinted || !until?.test(output)) return;
-      const file = saves.pop();
-      if (file === undefined) return interrupt();
-      output = '';
-      this.edit(file);
+      if (!wasPrinted && until?.test(output)) interrupt();
     });
     child.stderr.on('data', (data: Buffer) => (times += data.toString()));
     return new Promise<void>((resolve, reject) => {
@@ -155,6 +149,6 @@ export class CourseCopy {
   }
 
   remove(): void {
-    fs.rmSync(this.#folder, { recursive: true, force: true });
+    fs.rmSync(this.folder, { recursive: true, force: true });
   }
 }

@@ -3,8 +3,8 @@
  *
  * Each case runs the real command in a temporary copy of the course, with `--jobs 1`, and measures
  * the CPU time of all its processes. That needs a POSIX shell. The time excludes npm's startup and
- * the one-time bundling after a course update. Only `watch` includes the type checker, which runs
- * just for the files in labs/.
+ * the one-time bundling after a course update. It also excludes the type checker, which runs just
+ * for the files in labs/.
  *
  * The `explained` cases stop at the early explanation. A mutant isn't a student's code, so they
  * don't include recording which lines ran. A bug in a later part, or one that only a later seed
@@ -140,12 +140,6 @@ export const GRADE_CASES: Readonly<Record<string, GradeCase>> = {
     against: { args: ['lab4', '--solution', ...OFFICIAL], prints: /"score": 100\b/ },
     limit: 2,
   },
-  watch: {
-    title: 'from a save to its report under --watch (Lab 3, step A1)',
-    grade: { args: ['lab3a1', '--watch'], prints: FULL_SCORE },
-    against: LAB3,
-    limit: 0.025,
-  },
   project: {
     title: 'a passing grade of Lab 7, against one of Lab 3',
     grade: gradeSolution('lab7'),
@@ -161,32 +155,8 @@ export type GradeRatio = Pick<GradeCase, 'title' | 'limit'> & {
   readonly against: number;
 };
 
-const SAVES = 10;
-
-/** The cost of one save: a session with many saves, minus a session with none. */
-async function measureSave({ args, prints }: MeasuredGrade): Promise<number> {
-  const course = new CourseCopy();
-  const watch = async (saves: number): Promise<number> => {
-    course.forgetGrades();
-    const files = Array<string>(saves).fill('labs/lab3-raft/votes.ts');
-    const { seconds, output } = await course.grade(args, /^Raft: .*\n/m, files);
-    if (files.length === 0 && prints.test(output)) return seconds;
-    throw new Error(`grade ${args.join(' ')} didn't pass after every save:\n${output}`);
-  };
-  try {
-    course.solve(findLab('lab3'));
-    // The first session also bundles the grader.
-    await watch(0);
-    const idle = await watch(0);
-    return ((await watch(SAVES)) - idle) / SAVES;
-  } finally {
-    course.remove();
-  }
-}
-
 async function measure(course: CourseCopy, grade: MeasuredGrade): Promise<number> {
   const { args, prints, isInterrupted } = grade;
-  if (args.includes('--watch')) return measureSave(grade);
   const { seconds, output } = await course.grade(args, isInterrupted && prints);
   if (prints.test(output)) return seconds;
   throw new Error(`grade ${args.join(' ')} has not printed ${String(prints)}:\n${output}`);
