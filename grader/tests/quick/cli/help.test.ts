@@ -24,7 +24,7 @@ async function printed(...args: string[]): Promise<string[]> {
 
 test.each(commands)('the help for %s has examples and fits 80 columns', async (name) => {
   const lines = await printed(name, '--help');
-  expect(lines.join('\n')).toContain(`  npm run ${name}`);
+  expect(lines.join('\n')).toContain(name === 'start' ? '  npm start' : `  npm run ${name}`);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   expect(await printed('help', name)).toEqual(lines);
 });
@@ -58,10 +58,18 @@ test.each([
   expect(asksForHelp(args.split(' '), name)).toBe(expected);
 });
 
-test('help opens with the six commands that a beginner needs, and repeats none', async () => {
+test('help opens with the seven commands that a beginner needs, and repeats none', async () => {
   const names = (await printed('help')).flatMap(
     (line) => /^ {2}([a-z-]+) {2}/.exec(line)?.[1] ?? [],
   );
-  expect(names.slice(0, 6)).toEqual(['grade', 'hint', 'replay', 'play', 'progress', 'notes']);
+  expect(names.slice(0, 7)).toEqual([
+    'start',
+    'grade',
+    'hint',
+    'replay',
+    'play',
+    'progress',
+    'notes',
+  ]);
   expect(names).toEqual([...new Set(names)]);
 });

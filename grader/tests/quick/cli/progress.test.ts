@@ -44,6 +44,7 @@ test('progress shows what is done, what comes next, and what to recheck', () => 
     graded.
       The assignment: labs/lab1-rpc/README.md, "Part A"
       To grade it:    npm run grade lab1a4
+      On every save:  npm start lab1a4
 
     Estimated time left: 1 h for part A of Lab 1, 68–109 h for all labs."
   `);
