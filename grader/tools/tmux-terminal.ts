@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import { CI_VARIABLES } from '../util/ci-variables.ts';
 
@@ -11,6 +12,8 @@ export type TerminalOptions = {
   readonly columns?: number;
   readonly env?: Readonly<Record<string, string>>;
 };
+
+const CTRL_C = '\u0003';
 
 export const hasTmux = (): boolean => spawnSync('tmux', ['-V']).status === 0;
 
@@ -77,7 +80,10 @@ export class TmuxTerminal {
     return this.#run('display-message', '-p', '#{pane_dead}').trim() === '1';
   }
 
-  [Symbol.dispose](): void {
+  /** Ends the command and waits for it, so that it writes no more files. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (!this.hasEnded) this.send(CTRL_C);
+    while (!this.hasEnded) await sleep(20);
     this.#run('kill-server');
     fs.rmSync(this.#scratch, { recursive: true, force: true });
   }

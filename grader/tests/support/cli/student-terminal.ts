@@ -52,7 +52,7 @@ export class StudentCourse extends Course {
     const env = { ...WITHOUT_CERTIFICATES, SECOND_LOOK: look };
     const command = [process.execPath, 'grader/start.mjs', ...line.split(' ')];
     const terminal = new TmuxTerminal(command, { folder: this.folder, rows, env });
-    onTestFinished(() => terminal[Symbol.dispose]());
+    onTestFinished(() => terminal[Symbol.asyncDispose]());
     return Object.assign(terminal, {
       /** Waits until the screen has all of these, and returns it. */
       async see(...patterns: (string | RegExp)[]) {

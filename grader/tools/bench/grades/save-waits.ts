@@ -117,7 +117,7 @@ class SavingStudent {
   async timeCommand(): Promise<Waits> {
     const timeSave = async (moment: Moment): Promise<number> => {
       this.#save(moment);
-      using terminal = this.#open('run', 'grade');
+      await using terminal = this.#open('run', 'grade');
       const wait = await waitFor(terminal, moment === 'fixed' ? PASSED : EXPLAINED);
       await waitUntil(terminal, () => terminal.hasEnded);
       return wait;
@@ -128,7 +128,7 @@ class SavingStudent {
   }
 
   async timeSession(): Promise<Waits> {
-    using terminal = this.#open('start');
+    await using terminal = this.#open('start');
     await waitFor(terminal, /q quit/);
     const timeSave = async (moment: Moment): Promise<number> => {
       await sleep(READING_MS[moment]);
