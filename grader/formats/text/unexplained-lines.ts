@@ -42,8 +42,10 @@ export function describeStepSoFar(
   const opening = `So far, step ${step} passes ${count}`;
   const first = findQuotedFailure(step, rows);
   if (!first) return `${opening}${own.every(isPassed) ? '' : ', because it reaches a todo'}.`;
-  if (!quotesFailure) return `${opening}.`;
   const name = own.includes(first) ? first.id : `${first.id} (${first.steps[0]})`;
+  // An exception or a hang is a bug even in code that isn't finished.
+  const isBug = first.failure?.rule === NO_THROW || first.verdict === 'hung';
+  if (!quotesFailure && !isBug) return `${opening}. One that is left is ${name}.`;
   const text = first.failure?.text?.replaceAll(/\s+/g, ' ');
   const ending = text ? `: ${truncateLine(text, MAX_MESSAGE_WIDTH)}` : '.';
   return `${opening}, and the first failure is in ${name}${ending}`;

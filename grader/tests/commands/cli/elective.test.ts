@@ -38,7 +38,7 @@ test("a started elective is listed and suggested, but doesn't change the total",
   const { stdout: all } = await typeCommand(course.folder, 'grade --jobs 1');
   expect(all).toMatch(/^Lab 6 .* A ✓ {2}B ✓ {2}C 0\//m);
   expect(all).toMatch(new RegExp(`^Total +0/${TOTAL} +\\+\\d+/\\d+ elective$`, 'm'));
-  expect(all).toMatch(/npm run grade lab6c1\n.* the first failure is in 6c-/);
+  expect(all).toMatch(/npm run grade lab6c1\n.*\nSo far, step C1 .* 6c-/);
   expect(all).not.toContain('Part D is complete');
   expect(await run('progress')).toMatch(/^Lab 6 [^]*^Next: step \w+ .* of Lab 6/m);
 });

@@ -19,13 +19,16 @@ test('without saved results, progress says that grading restores them', async ()
 
 test('a finished step leads the report, and the saved report still has the failures', async () => {
   const { code, out } = await course.run(['grade', 'lab1a']);
-  expect(out.split('\n').slice(2, 8)).toEqual([
+  expect(out.split('\n').slice(2, 11)).toEqual([
     expect.stringMatching(/^✓ Step A1 passes: each call/),
     '',
     expect.stringMatching(/^Next: step A2 \(deadline\)\. In client\.ts, end /),
     `Open ${CLIENT}.`,
-    'The assignment: labs/lab1-rpc/README.md#step-a2-deadline',
+    '  Read first:  notes/00-start-here.md:1',
+    expect.stringMatching(/^ +notes\/04-messages-and-rpc.md:1/),
+    expect.stringMatching(/^ {2}Assignment: {2}labs\/lab1-rpc\/README.md:\d+$/),
     'To grade it: npm run grade lab1a2',
+    'To have it graded whenever you save: npm start lab1a2',
   ]);
   expect(out).not.toContain('✗');
   expect(code).toBe(1);

@@ -26,7 +26,7 @@ export type Habits = {
 };
 
 const NEXT_COMMAND =
-  /(?:To (?:grade|finish|check them)[\w ]*|regrading|last edit): npm run grade (\w+)/;
+  /(?:To (?:grade|finish|check them)[\w ]*|regrading|last edit): npm run grade ([\w+]+)/;
 const unwrap = (text: string): string => text.replaceAll(/\s+/g, ' ');
 const findNextTarget = (out: string): string | undefined => NEXT_COMMAND.exec(out)?.[1];
 
@@ -54,8 +54,11 @@ export class Student {
     let target = findNextTarget(await this.#run(`grade ${this.#lab.id}`));
     for (let turn = 0; target !== undefined; turn++) {
       expect(turn, 'the commands go in circles').toBeLessThan(4 * this.#steps.length);
-      const name = target.slice(this.#lab.id.length).toUpperCase();
-      const leftBehind = this.#mistakes.filter(({ step }) => !name.startsWith(step.charAt(0)));
+      // A sum of parts, such as lab1a+lab1b, ends with the part that the student is in.
+      const names = target.split('+').map((one) => one.slice(this.#lab.id.length).toUpperCase());
+      const name = names.at(-1);
+      const isCovered = ({ step }) => names.some((one) => one === '' || one[0] === step[0]);
+      const leftBehind = this.#mistakes.filter((mistake) => !isCovered(mistake));
       expect(leftBehind, `${target} leaves a broken part behind`).toEqual([]);
       if (name !== '' && !parts.some(({ id }) => name.startsWith(id))) break;
       const isNew = this.#steps.includes(name) && name > this.#written;
@@ -149,7 +152,7 @@ export class Student {
   #expectEnding({ id, questions }: Part): void {
     const pointer = questions.length > 0 ? `\\n.*Try questions? ${questions[0]}` : '';
     expect(this.#transcript, `part ${id} never ends`).toMatch(
-      new RegExp(`Part ${id} is complete\\.${pointer}`),
+      new RegExp(`Part ${id} (is complete|passes)\\.${pointer}`),
     );
     if (!this.#habits.skipsSecondLook)
       expect(this.#transcript).toContain(`A second look at part ${id}`);
