@@ -109,7 +109,7 @@ test("a student isn't told to write the step whose failure the report explains",
 test.each([
   ['lab1', 'B', 'Do you know why it works? Try questions 1.2 and 1.3: notes/questions.md#lab-1'],
   ['lab5', 'B', 'Do you know why it works? Try questions 5.2 to 5.4: notes/questions.md#lab-5'],
-  ['lab7', 'A', 'Try its main idea in the game: break-it.html#level=back-in-time (npm run notes)'],
+  ['lab7', 'A', 'Try its idea in the game: break-it.html#level=back-in-time (npm run notes)'],
   ['lab6', 'A', undefined],
   ['lab3', 'E', undefined],
 ])('after part %s %s, the report points only to what exists', (id, letter, line) => {
