@@ -105,6 +105,22 @@ describe('accepts-matching-entries', () => {
     expect(first.violations[0]?.text).toMatch(/although every log matches at index 0\.$/);
   });
 
+  test('after a conflict, reports a refusal only if the match is before the conflict', () => {
+    const refuse = (previous: [index: number, term: number]): readonly string[] => {
+      const { run, log } = withThreeEntries();
+      run.replicate('n1', 'n3', 1, log.slice(0, 1));
+      run.elect('n3', 2, ['n4', 'n5'], [1, 1]).proposeAndSave('n3', 2, log.slice(0, 1), 'y2');
+      run.save('n2', { currentTerm: 2, votedFor: null });
+      run.exchange(run.append('n3', 'n2', 2, [2, 2]), createAppendRefusal(2));
+      run.exchange(run.append('n3', 'n2', 2, previous), createAppendRefusal(2));
+      return run.brokenRules;
+    };
+    expect(refuse([0, 0])).toEqual(['accepts-matching-entries']);
+    expect(refuse([1, 1])).toEqual(['accepts-matching-entries']);
+    // The follower may already have removed entry 2 from its memory.
+    expect(refuse([2, 1])).not.toContain('accepts-matching-entries');
+  });
+
   test('reports restores-from-disk if a restarted server refuses its own last entry', () => {
     const { run } = withThreeEntries();
     run.restart('n2').exchange(run.append('n1', 'n2', 1, [3, 1]), createAppendRefusal(1));
