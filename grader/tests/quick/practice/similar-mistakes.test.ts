@@ -42,7 +42,7 @@ const PROGRAM: FailingProgram = {
 const find = (all: readonly KnownMistake[], changes: Partial<FailingProgram> = {}): string[] =>
   findSimilarMistakes(all, { ...PROGRAM, ...changes });
 
-test('a similar bug must fail the same scenario, and ranks last if a killer passes', () => {
+test('a similar bug must violate one of the same rules, and ranks last if a killer passes', () => {
   const all = [
     known('passes elsewhere', 'A1', 'one', 'b', 'a'),
     known('another scenario', 'B1', 'one', 'c'),
@@ -51,7 +51,17 @@ test('a similar bug must fail the same scenario, and ranks last if a killer pass
     known('the same', 'B1', 'one', 'b'),
   ];
   expect(find(all)).toEqual(['the same', 'the other rule', 'passes elsewhere']);
-  expect(find(all, { scenario: 'd' })).toEqual([]);
+});
+
+test('a bug that fails a different scenario in the same way comes after the closer ones', () => {
+  const rows = [...PROGRAM.rows, row('f', 'B1', 'fail', 'one')];
+  const all = [
+    known('fails f alike', 'B1', 'one', 'f'),
+    known('fails f differently', 'B1', 'two', 'f'),
+    known('fails b', 'A1', 'one', 'b'),
+  ];
+  expect(find(all, { rows })).toEqual(['fails b', 'fails f alike']);
+  expect(find(all)).toEqual(['fails b']);
 });
 
 test('a bug from a later step is suggested only once that step is written', () => {
