@@ -43,7 +43,7 @@ export const transactionRuleTexts = [
   },
   {
     id: 'tx/all-or-nothing',
-    sentence: "Other clients see either all of a transaction's writes or none of them.",
+    sentence: 'A transaction reads and writes all of its keys at a single moment.',
     from: 'D1',
     note: `${TRANSACTIONS}#multi-key-compare-and-swap`,
     question: 'Was there a moment when this client held the locks on all of its keys?',
@@ -105,6 +105,15 @@ export const transactionRuleTexts = [
     judgesSpeed: true,
     note: `${TRANSACTIONS}#locks-and-two-phase-commit`,
     question: 'Where does your clerk release its locks after a transaction ends?',
+  },
+  {
+    id: 'tx/no-livelock',
+    sentence:
+      "Clerks don't abort each other's transactions so often that one takes over 6 seconds.",
+    from: 'D3',
+    judgesSpeed: true,
+    note: `${TRANSACTIONS}#abandoned-locks`,
+    question: 'How long does your clerk wait for a rival that it has already aborted once?',
   },
   {
     id: 'transactions-succeed',

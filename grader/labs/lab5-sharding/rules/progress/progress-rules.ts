@@ -8,7 +8,7 @@ import {
   type Shard,
   type TransactionOperation,
 } from '../../../../../labs/lab5-sharding/types.ts';
-import { isChecked } from '../../../../kit/monitor.ts';
+import { isChecked, type Evidence } from '../../../../kit/monitor.ts';
 import { expectProgress, type ProgressRequirement } from '../../../../kit/quiet-period.ts';
 import { cite, formatMs, proof } from '../../../../kit/values.ts';
 import { RulesWithFacts } from '../../../../kit/rules.ts';
@@ -16,6 +16,7 @@ import { formatChange, formatTransaction } from '../../story/labels.ts';
 import { ALL_SHARDS, type ConfigWrite, type ShardMove } from '../../story/map-tracker.ts';
 import type { RuleContext } from '../rule-texts.ts';
 import type { RunFacts, RunWatcher } from '../facts/run-facts.ts';
+import { AbortedAttempts } from '../transactions/aborted-attempts.ts';
 import { Obstacles } from '../transactions/obstacles.ts';
 import { OverlappingCalls } from '../store/overlapping-calls.ts';
 import { ReplyLog } from '../store/reply-log.ts';
@@ -29,6 +30,7 @@ const RULES = [
   'shards-arrive',
   'calls-succeed',
   'changes-succeed',
+  'tx/no-livelock',
   'transactions-succeed',
   'asks-seldom',
 ] as const;
@@ -43,6 +45,7 @@ export const progressRules = {
       onStep: (step) => rules.stalls.recordStep(step),
       onEvent(event) {
         rules.obstacles.observe(event);
+        rules.abortedAttempts.observe(event);
         rules.quiet.observe(event);
         rules.quietForChanges.observe(event);
         rules.stalls.observe(event);
@@ -81,6 +84,7 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   readonly stalls: Stalls;
   readonly #overlaps = new OverlappingCalls();
   readonly obstacles = new Obstacles();
+  readonly abortedAttempts = new AbortedAttempts();
   readonly replies = new ReplyLog();
   readonly emptyInstalls = new EmptyInstalls();
   readonly #open = new Map<number, Invocation>();
@@ -131,6 +135,14 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
   #reportOverlap(): void {
     const overlap = this.#overlaps.findRecent(this.context.now());
     if (overlap) this.#reportStall('one-call-at-a-time', overlap);
+  }
+
+  /** Reports rivals' aborts as the cause of a late transaction, if it had to start over repeatedly. */
+  #reportLivelock({ node, at }: Invocation, waits: string, events: readonly Evidence[]): void {
+    const aborts = this.abortedAttempts.findAborts(node, at);
+    if (aborts.length < 2 || !isChecked(this.context, 'transactions-succeed')) return;
+    const text = `${waits} In that time, other clients aborted ${aborts.length} of ${node}'s attempts.`;
+    this.#reportStall('tx/no-livelock', { node, text, events: [...events, ...aborts.slice(-3)] });
   }
 
   #findOpenMove(shards: readonly Shard[]): ShardMove | undefined {
@@ -193,13 +205,11 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
           ...stuck,
           text: `${stuck.text} Meanwhile, ${node} is waiting for ${asked}.`,
         });
+      const pending = proof(now, node, 'the call is still pending');
+      if (rule === 'transactions-succeed' && !stuck)
+        this.#reportLivelock(event, waits, [called, pending]);
       const locks = this.obstacles.findWaits(node, at);
-      const events = [
-        called,
-        ...(stuck?.events ?? []),
-        ...locks,
-        proof(now, node, 'the call is still pending'),
-      ];
+      const events = [called, ...(stuck?.events ?? []), ...locks, pending];
       this.#reportStall(rule, { node, text: stuck ? `${waits} ${stuck.text}` : waits, events });
     };
     this.#expectProgress(rule === 'changes-succeed' ? this.quietForChanges : this.quiet, {

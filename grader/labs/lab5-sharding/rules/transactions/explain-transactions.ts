@@ -1,5 +1,11 @@
 /** Explains why a history isn't strictly serializable, using only the calls and their results. */
-import type { Dependency, Millis, Transaction, TransactionError } from '#harness';
+import {
+  hasWritten,
+  type Dependency,
+  type Millis,
+  type Transaction,
+  type TransactionError,
+} from '#harness';
 import { formatKey, formatValue } from '#kit/lab4';
 import type { Key, Value } from '#lab4';
 import { formatMs } from '../../../../kit/values.ts';
@@ -68,12 +74,29 @@ function explainCycle(cycle: readonly Dependency[], history: History): Explanati
   if (returned) return returned;
   const transactions = cycle.map(({ before }) => before);
   const name = createNamer(transactions, history);
-  const isTimeless = cycle.every(({ reason }) => reason.type !== 'time');
+  const isStale = cycle.some((dependency) => isStaleRead(dependency, transactions));
   return {
-    rule: isTimeless ? 'tx/all-or-nothing' : 'tx/fresh-answers',
+    rule: isStale ? 'tx/fresh-answers' : 'tx/all-or-nothing',
     text: `${cycle.map((one) => describeDependency(one, name)).join('. ')}.`,
     transactions,
   };
+}
+
+/**
+ * Whether a transaction found a value that had been replaced by an acknowledged write before it
+ * began. A torn read's cycle can depend on real time too, but its writes overlap the read.
+ */
+function isStaleRead(
+  { before: reader, reason }: Dependency,
+  cycle: readonly Transaction[],
+): boolean {
+  if (reason.type !== 'replaced') return false;
+  return cycle.some(
+    (writer) =>
+      writer.return < reader.call &&
+      hasWritten(writer) &&
+      writer.operations.some(({ op, key }) => op === 'cas' && key === reason.key),
+  );
 }
 
 function describeDependency(

@@ -39,6 +39,22 @@ describe('strict serializability', () => {
     expect(early.brokenRules).toEqual([]);
   });
 
+  test('a read that overlaps two writes is torn, but not stale', () => {
+    const run = startRun();
+    const read = run.transact('c1', ...readBoth);
+    run.answer(run.transact('c2', cas(null, 'v1.', 'a')), null);
+    run.answer(run.transact('c2', cas(null, 'v2.', 'b')), null);
+    expect(run.answer(read, null, 'v2.').brokenRules).toEqual(['tx/all-or-nothing']);
+  });
+
+  test('two reads that see half of a pending transaction are not stale', () => {
+    const run = startRun();
+    run.transact('c1', ...writeBoth);
+    run.answer(run.transact('c2', get('a')), 'v1.');
+    run.answer(run.transact('c2', get('b')), null);
+    expect(run.brokenRules).toEqual(['tx/all-or-nothing']);
+  });
+
   test('a call is a transaction with one operation', () => {
     const run = startWritten();
     const call = run.call('c2', get('a'));
@@ -154,6 +170,25 @@ describe('transaction deadlines', () => {
     prepare('c2', 'c2#1', 'c1#1');
     run.crash('c2').start('c2').at(7000);
     expect(run.violations[0]?.proof.map(({ node }) => node)).toEqual(['c1', 'c1', 'c1']);
+  });
+
+  test("a late transaction's report counts the attempts that other clients have aborted", () => {
+    const abort = (...aborters: readonly string[]): HandWrittenShardRun => {
+      const run = startRun().installFirst();
+      run.transact('c1', ...readBoth);
+      for (const [i, client] of aborters.entries()) {
+        const id = `c1#${i}`;
+        const operation = cas(null, 'abort', decisionKey(id));
+        run.send('c1', 'g1', 'PrepareTransaction', { id, shard: 0, operations: [] });
+        run.send(client, 's1', 'ClientRequest', { operation });
+        run.apply({ operation }, ['s1']);
+      }
+      return run.at(6100);
+    };
+    const livelock = abort('c2', 'c1', 'c2', 'c2');
+    expect(livelock.brokenRules).toEqual(['tx/no-livelock', 'transactions-succeed']);
+    expect(livelock.violations[0]?.text).toContain("other clients aborted 3 of c1's attempts");
+    expect(abort('c2', 'c1', 'c1').brokenRules).toEqual(['transactions-succeed']);
   });
 
   test('a transaction must end by its deadline, and within 6 seconds if nothing fails', () => {
