@@ -1,4 +1,4 @@
-import { crowdShard, defineScenario, replaceKeys, transfer } from '#kit/lab5';
+import { crowdShard, defineScenario, transactAs, transfer, varyKind } from '#kit/lab5';
 
 export default defineScenario({
   steps: ['D2'],
@@ -17,7 +17,7 @@ export default defineScenario({
     // Each of these clerks opens a session with the directory to read the map.
     await crowdShard(story, 'h');
     await story.sleep(10);
-    await replaceKeys(story, 'c1', ['c', 'd'], [null, null]);
+    await transactAs(story, 'c1', varyKind(story, 1), ['c', 'd'], []);
     story.witness('idle');
     await story.sleep(6100);
   },

@@ -1,15 +1,23 @@
 import { parseClientRequest } from '#kit/lab4';
 import {
+  abandonAndMoveOn,
   crowdShard,
   decisionKey,
   defineScenario,
   matchDecisions,
+  matchStage,
   readKeys,
   replaceKeys,
   type ShardStory,
+  transactAs,
+  TRANSACTION_KINDS,
+  type TransactionKind,
+  varyKeys,
+  varyKind,
 } from '#kit/lab5';
 
-const KEYS = ['a', 'b'];
+type Loss = 'asked' | 'answered';
+
 /** Long enough for another client to give up waiting for a lock. */
 const LOSS_TIME = 400;
 
@@ -76,79 +84,93 @@ export default defineScenario({
     await story.join(['g1', 'g2']);
     await story.move(0, 'g1');
     await story.move(1, 'g2');
-    for (const loss of ['asked', 'answered'] as const)
-      if (!(await loseDecision(story, loss))) return;
-    for (const method of ['PrepareTransaction', 'DecideTransaction'])
-      if (!(await loseStep(story, method))) return;
-    if (story.isCase(CASES.abortedFirst)) await abortFirst(story);
+    if (!(await loseDecision(story, 'asked', varyKind(story)))) return;
+    if (!(await loseDecision(story, 'answered', varyKind(story, 4)))) return;
+    if (!(await loseStep(story, 'PrepareTransaction', varyKind(story, 1)))) return;
+    if (!(await loseStep(story, 'DecideTransaction', varyKind(story, 5)))) return;
+    if (story.isCase(CASES.abortedFirst))
+      for (const [i, kind] of TRANSACTION_KINDS.entries()) await abortFirst(story, kind, i);
     if (story.isCase(CASES.restart)) await restartClient(story);
-    if (story.isCase(CASES.replyAtDeadline)) await loseOutcome(story, 'answered', 'deadline');
-    if (story.isCase(CASES.requestAtDeadline)) await loseOutcome(story, 'asked', 'deadline');
-    if (story.isCase(CASES.replyAtEviction)) await loseOutcome(story, 'answered', 'eviction');
-    if (story.isCase(CASES.requestAtEviction)) await loseOutcome(story, 'asked', 'eviction');
+    if (story.isCase(CASES.replyAtDeadline)) await loseUntilDeadline(story, 'answered');
+    if (story.isCase(CASES.requestAtDeadline)) await loseUntilDeadline(story, 'asked');
+    if (story.isCase(CASES.replyAtEviction)) await loseUntilEviction(story, 'answered');
+    if (story.isCase(CASES.requestAtEviction)) await loseUntilEviction(story, 'asked');
     if (story.isCase(CASES.readingMap)) await decideWhileReadingMap(story);
   },
 });
 
 /** Loses c1's decision or its confirmation while c2 waits. Returns false if c1 can't read. */
-async function loseDecision(story: ShardStory, loss: 'asked' | 'answered'): Promise<boolean> {
+async function loseDecision(
+  story: ShardStory,
+  loss: Loss,
+  kind: TransactionKind,
+): Promise<boolean> {
   const { nemesis } = story;
-  const read = await readKeys(story, 'c1', KEYS);
+  const keys = varyKeys(story);
+  const read = await readKeys(story, 'c1', keys);
   if (read.status !== 'ok') return false;
   const decisions = nemesis.drop(matchDecisions('c1', loss));
-  // If the program sends its decision before recording it, only one group receives it.
-  const telling = nemesis.drop({ from: 'c1', to: 'g2', method: 'DecideTransaction' });
-  const write = replaceKeys(story, 'c1', KEYS, read.answers);
-  await story.waitForProgress(() => decisions.count > 0);
-  story.witness(loss, decisions.count > 0);
-  const other = readKeys(story, 'c2', KEYS);
+  // If the program sends its decision before recording it, only one shard receives it.
+  const telling = nemesis.drop(matchStage('c1', 'later decisions'));
+  const stalled = transactAs(story, 'c1', kind, keys, read.answers);
+  await story.waitForProgress(() => decisions.count + telling.count > 0);
+  const other = readKeys(story, 'c2', keys);
   await story.waitForSend('c2');
   await story.sleep(LOSS_TIME);
+  story.witness(loss, decisions.count > 0);
   decisions.lift();
   telling.lift();
-  await Promise.all([write, other]);
-  await readKeys(story, 'c2', KEYS);
+  await Promise.all([stalled, other]);
+  await readKeys(story, 'c2', keys);
   return true;
 }
 
 /** Loses one request to a group, or its reply. Returns false if c1 can't read. */
-async function loseStep(story: ShardStory, method: string): Promise<boolean> {
-  const kind = story.dice.pick(['rpc', 'rpc-reply']);
-  const read = await readKeys(story, 'c1', KEYS);
+async function loseStep(
+  story: ShardStory,
+  method: string,
+  kind: TransactionKind,
+): Promise<boolean> {
+  const { dice } = story;
+  const keys = varyKeys(story);
+  const read = await readKeys(story, 'c1', keys);
   if (read.status !== 'ok') return false;
-  const lost = story.nemesis.drop({ kind, method, times: 1 });
-  await replaceKeys(story, 'c1', KEYS, read.answers);
+  const which = { kind: dice.pick(['rpc', 'rpc-reply']), skip: dice.pick([0, 1]) };
+  const lost = story.nemesis.drop({ ...which, method, times: 1 });
+  await transactAs(story, 'c1', kind, keys, read.answers);
   await story.waitForProgress(() => lost.count > 0);
   lost.lift();
   return true;
 }
 
 /** Records `abort` just before c1's own decision arrives, as an impatient client would. */
-async function abortFirst(story: ShardStory): Promise<void> {
+async function abortFirst(story: ShardStory, kind: TransactionKind, round: number): Promise<void> {
   let key = '';
   story.on('send', ({ node, message }) => {
     const asked = parseClientRequest(message)?.args.operation.key;
     if (node === 'c1' && asked?.startsWith(decisionKey(''))) key = asked;
   });
   const held = story.nemesis.hold(matchDecisions('c1', 'asked'));
-  const write = replaceKeys(story, 'c1', ['c', 'd'], [null, null]);
+  const stalled = transactAs(story, 'c1', kind, [`c${round}`, `d${round}`], []);
   if (await story.waitForProgress(() => held.count > 0)) {
     const args = { operation: { op: 'cas', key, expected: null, value: 'abort' } };
-    story.nemesis.forge('c2', 's1', { kind: 'rpc', method: 'ClientRequest', call: -1, args });
+    const call = -1 - round;
+    story.nemesis.forge('c2', 's1', { kind: 'rpc', method: 'ClientRequest', call, args });
     await story.sleep(20);
   }
   held.lift();
   held.release();
-  await write;
+  await stalled;
 }
 
 /** Has c1 abort two transactions after a restart. If it reuses an ID, it finds an old `commit`. */
 async function restartClient(story: ShardStory): Promise<void> {
+  const keys = varyKeys(story);
   // Once c2 has read the keys, c1 holds no locks.
-  await readKeys(story, 'c2', KEYS);
+  await readKeys(story, 'c2', keys);
   story.crash('c1');
   story.restart('c1');
-  for (let i = 0; i < 2; i++) await replaceKeys(story, 'c1', KEYS, [null, null]);
+  for (let i = 0; i < 2; i++) await replaceKeys(story, 'c1', keys, []);
 }
 
 /** Loses a new client's decision while its first read of the map may still be running. */
@@ -162,26 +184,23 @@ async function decideWhileReadingMap(story: ShardStory): Promise<void> {
   await write;
 }
 
+/** Has each kind of transaction reach its deadline while it waits for the directory. */
+async function loseUntilDeadline(story: ShardStory, loss: Loss): Promise<void> {
+  for (const kind of TRANSACTION_KINDS) await abandonAndMoveOn(story, kind, loss);
+}
+
 /**
- * Makes c1's `cas` on the directory return `unknown`. That may leave locks which nobody clears
- * before step D3, so the transaction bypasses `story.transact`, whose keys the final check reads.
+ * Expires c1's session while it waits for the directory. That may leave locks which nobody clears
+ * before step D3, so the final check must not read the transaction's key.
  */
-async function loseOutcome(
-  story: ShardStory,
-  loss: 'asked' | 'answered',
-  cause: 'deadline' | 'eviction',
-): Promise<void> {
+async function loseUntilEviction(story: ShardStory, loss: Loss): Promise<void> {
   const lost = story.nemesis.drop(matchDecisions('c1', loss));
-  const write = { op: 'cas', key: 'c', expected: null, value: story.nextValue() };
-  const options = cause === 'deadline' ? { within: 500 } : {};
-  const outcome = story.world.invoke('c1', 'transact', 0, [write], options);
-  if (cause === 'deadline') await outcome;
-  else if (await story.waitForProgress(() => lost.count > 0)) await crowdShard(story, 'h');
+  const write = { op: 'cas', key: 'c', expected: null, value: story.nextValue() } as const;
+  const outcome = story.transactUnnoted('c1', [write], 0);
+  if (await story.waitForProgress(() => lost.count > 0)) await crowdShard(story, 'h');
   lost.lift();
   await outcome;
   // An expired session could also leave locks in the final check, so give the clients new ones.
-  if (cause === 'eviction') {
-    story.crash('c1', 'c2');
-    story.restart('c1', 'c2');
-  }
+  story.crash('c1', 'c2');
+  story.restart('c1', 'c2');
 }
