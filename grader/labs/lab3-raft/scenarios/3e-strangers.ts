@@ -2,19 +2,16 @@ import {
   CHANGES_TIMEOUT,
   changeServersTo,
   defineScenario,
-  matchRequests,
+  matchConfigurations,
   RULES_OF_MEMBERSHIP,
   waitForApply,
   type RaftStory,
 } from '#kit/lab3';
-import type { AppendEntriesArgs } from '../../../../labs/lab3-raft/types.ts';
 
 /** The others add n4 without its knowledge, and then need its vote. */
 async function needOutsider(story: RaftStory): Promise<void> {
   const all = story.startServers(4, { members: 3, preVote: true });
-  const hasChange = ({ entries }: AppendEntriesArgs): boolean =>
-    entries.some(({ command }) => command !== null && typeof command === 'object');
-  story.nemesis.drop(matchRequests('AppendEntries', { to: 'n4', where: hasChange }));
+  story.nemesis.drop(matchConfigurations({ to: 'n4' }));
   if (!(await changeServersTo(story, all, CHANGES_TIMEOUT))) return;
   const leader = await story.waitForLeader();
   if (leader === undefined) return;

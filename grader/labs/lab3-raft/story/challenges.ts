@@ -1,9 +1,11 @@
 /** Helpers and rule lists for the scenarios of part E. */
-import type { Millis, NodeId } from '#harness';
+import type { DatagramFilter, Millis, NodeId } from '#harness';
 import type { Application } from '../../../../labs/lab3-raft/node.ts';
 import type { Proposed } from '../../../../labs/lab3-raft/types.ts';
+import { isConfiguration } from '../rules/facts/configurations.ts';
 import type { RaftStory } from './raft-story.ts';
 import { APPLY_TIMEOUT } from './waits.ts';
+import { matchRequests } from './wire.ts';
 
 /** Long enough for `changeServersTo` to commit an entry and then make five changes. */
 export const CHANGES_TIMEOUT: Millis = 6 * APPLY_TIMEOUT;
@@ -12,6 +14,13 @@ export const CHANGES_TIMEOUT: Millis = 6 * APPLY_TIMEOUT;
 export function transferLeadership({ world }: RaftStory, from: NodeId, to: NodeId): void {
   void world.invoke(from, 'transferLeadership' satisfies keyof Application, to);
 }
+
+/** Matches the AppendEntries requests that carry a configuration entry. */
+export const matchConfigurations = (which: Pick<DatagramFilter, 'from' | 'to'>): DatagramFilter =>
+  matchRequests('AppendEntries', {
+    ...which,
+    where: ({ entries }) => entries.some(({ command }) => isConfiguration(command)),
+  });
 
 export const RULES_OF_PRE_VOTES: readonly string[] = [
   'pre-vote-first',

@@ -94,6 +94,17 @@ const MISTAKES = [
     to: '$1 ===',
   },
   {
+    step: 'B1',
+    killer: '3b-conflict',
+    rule: 'accepts-matching-entries',
+    mistake: 'refuses entries that would make its log less up-to-date',
+    from: 'this.saveLog(merged(this.log, args.prevLogIndex, args.entries));',
+    to: `const log = merged(this.log, args.prevLogIndex, args.entries);
+      const end = { lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log) };
+      if (!isUpToDate(end, this.logEnd())) return { term: this.currentTerm, success: false };
+      this.saveLog(log);`,
+  },
+  {
     step: 'B2',
     killer: '3b-concurrent',
     mistake: 'adds to nextIndex, up to the end of its log',
@@ -272,6 +283,41 @@ const MISTAKES = [
     mistake: 'hands over on any reply',
     from: 'progress.matchIndex < lastIndex(this.log)',
     to: 'false',
+  },
+  {
+    step: 'E2',
+    killer: '3e-hand-over',
+    mistake: 'waits only until its successor has the committed entries',
+    from: 'progress.matchIndex < lastIndex(this.log)) return;',
+    to: 'progress.matchIndex < this.commitIndex) return;',
+  },
+  {
+    step: 'E2',
+    killer: '3e-hand-over',
+    mistake: 'hands over only once its whole log is committed',
+    from: 'progress.matchIndex < lastIndex(this.log)) return;',
+    to: 'Math.min(progress.matchIndex, this.commitIndex) < lastIndex(this.log)) return;',
+  },
+  {
+    step: 'E2',
+    killer: '3e-hand-over',
+    mistake: 'trusts nextIndex when a transfer starts',
+    from: 'this.transfer = transfer;',
+    to: '$& const { nextIndex } = this.progress.get(to); void this.handOverIfReady(to, { nextIndex, matchIndex: nextIndex - 1 });',
+  },
+  {
+    step: 'E2',
+    killer: '3e-hand-over',
+    mistake: "can't hand over an empty log",
+    from: 'this.transfer?.to !== peer ||',
+    to: '$& !progress.matchIndex ||',
+  },
+  {
+    step: 'E2',
+    killer: '3e-hand-over',
+    mistake: 'hands over as soon as its successor has the snapshot',
+    from: /(snapshot.lastIncludedIndex\);\s+await this.handOverIfReady\(peer, )progress/,
+    to: '$1{ matchIndex: Infinity }',
   },
   {
     step: 'E2',
