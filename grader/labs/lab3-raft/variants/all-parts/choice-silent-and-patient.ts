@@ -23,7 +23,7 @@ const REPLY_WAIT: Millis = 120;
 /** A new server may be down, and a permitted change must still be accepted within 1.5 seconds. */
 const CATCH_UP_WAIT: Millis = 1000;
 
-class PatientLeadership extends MembershipLeadership {
+export class PatientLeadership extends MembershipLeadership {
   /** The servers that are catching up before they join, and when each began to. */
   readonly #learners = new Map<NodeId, Millis>();
 
@@ -94,64 +94,69 @@ const decisions: Decisions = {
   },
 };
 
-class SilentServer extends MembershipServer {
-  override readonly decisions = decisions;
-  declare protected leadership: PatientLeadership | undefined;
-  #transferTerm: Term = 0;
-  /** When the election timeout ends that began with the last message from a leader. */
-  #stickyUntil: Millis = 0;
+export const withSilence = (Base: typeof MembershipServer): typeof MembershipServer =>
+  class extends Base {
+    override readonly decisions = decisions;
+    declare protected leadership: PatientLeadership | undefined;
+    #transferTerm: Term = 0;
+    /** When the election timeout ends that began with the last message from a leader. */
+    #stickyUntil: Millis = 0;
 
-  /**
-   * Leader stickiness without a pre-vote: a server may ignore RequestVote "for one election timeout
-   * after it last heard from a leader", and "either refuses the vote or doesn't reply".
-   */
-  override start(): this {
-    const { rpc } = this.env;
-    const isSticky = (): boolean => this.role === 'leader' || this.env.now() < this.#stickyUntil;
-    rpc.handle('RequestVote', (args) =>
-      args.isTransfer || !isSticky() ? this.onRequestVote(args) : new Promise(() => {}),
-    );
-    rpc.handle('AppendEntries', (args) => this.onAppendEntries(args));
-    rpc.handle('InstallSnapshot', (args) => this.onInstallSnapshot(args));
-    rpc.handle('PreVote', (args) => this.onPreVote(args));
-    rpc.handle('TimeoutNow', (args) => this.onTimeoutNow(args));
-    this.resetElectionTimer();
-    this.env.spawn('election timer', () => this.runElectionTimer());
-    return this;
-  }
+    /**
+     * Leader stickiness without a pre-vote: a server may ignore RequestVote "for one election timeout
+     * after it last heard from a leader", and "either refuses the vote or doesn't reply".
+     */
+    override start(): this {
+      const { rpc } = this.env;
+      const isSticky = (): boolean => this.role === 'leader' || this.env.now() < this.#stickyUntil;
+      rpc.handle('RequestVote', (args) =>
+        args.isTransfer || !isSticky() ? this.onRequestVote(args) : new Promise(() => {}),
+      );
+      rpc.handle('AppendEntries', (args) => this.onAppendEntries(args));
+      rpc.handle('InstallSnapshot', (args) => this.onInstallSnapshot(args));
+      rpc.handle('PreVote', (args) => this.onPreVote(args));
+      rpc.handle('TimeoutNow', (args) => this.onTimeoutNow(args));
+      this.resetElectionTimer();
+      this.env.spawn('election timer', () => this.runElectionTimer());
+      return this;
+    }
 
-  protected override recognizeLeader(term: Term): boolean {
-    const isCurrent = super.recognizeLeader(term);
-    if (isCurrent) this.#stickyUntil = this.electionDeadline;
-    return isCurrent;
-  }
+    protected override recognizeLeader(term: Term): boolean {
+      const isCurrent = super.recognizeLeader(term);
+      if (isCurrent) this.#stickyUntil = this.electionDeadline;
+      return isCurrent;
+    }
 
-  protected override mayChange(servers: readonly NodeId[]): boolean {
-    if (!super.mayChange(servers)) return false;
-    const added = servers.find((id) => id !== this.env.id && !this.peers.includes(id));
-    return added === undefined || this.leadership?.admit(added) === true;
-  }
+    protected override mayChange(servers: readonly NodeId[]): boolean {
+      if (!super.mayChange(servers)) return false;
+      const added = servers.find((id) => id !== this.env.id && !this.peers.includes(id));
+      return added === undefined || this.leadership?.admit(added) === true;
+    }
 
-  /** E1: "Granting a pre-vote may reset the election timer". */
-  protected override onPreVote(args: RequestVoteArgs): RequestVoteReply {
-    const reply = super.onPreVote(args);
-    if (reply.voteGranted) this.resetElectionTimer();
-    return reply;
-  }
+    /** E1: "Granting a pre-vote may reset the election timer". */
+    protected override onPreVote(args: RequestVoteArgs): RequestVoteReply {
+      const reply = super.onPreVote(args);
+      if (reply.voteGranted) this.resetElectionTimer();
+      return reply;
+    }
 
-  protected override onTimeoutNow(args: TimeoutNowArgs): TimeoutNowReply {
-    this.#transferTerm = args.term + 1;
-    return super.onTimeoutNow(args);
-  }
+    protected override onTimeoutNow(args: TimeoutNowArgs): TimeoutNowReply {
+      this.#transferTerm = args.term + 1;
+      return super.onTimeoutNow(args);
+    }
 
-  protected override requestVote(peer: NodeId, args: RequestVoteArgs): Promise<void> {
-    const isTransfer = args.term === this.#transferTerm;
-    return super.requestVote(peer, isTransfer ? { ...args, isTransfer } : args);
-  }
+    protected override requestVote(peer: NodeId, args: RequestVoteArgs): Promise<void> {
+      const isTransfer = args.term === this.#transferTerm;
+      return super.requestVote(peer, isTransfer ? { ...args, isTransfer } : args);
+    }
 
-  protected override becomeLeader(): Leadership {
-    return super.becomeLeader(new PatientLeadership(this));
-  }
-}
+    protected override becomeLeader(
+      leadership: Leadership = new PatientLeadership(this),
+    ): Leadership {
+      return super.becomeLeader(leadership);
+    }
+  };
+
+const SilentServer = withSilence(MembershipServer);
 
 export const start = startWith({ createRaft: (...args) => new SilentServer(...args).start() });

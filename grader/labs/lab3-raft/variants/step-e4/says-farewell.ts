@@ -2,16 +2,19 @@
 import { startWith } from '../../../../../labs/lab3-raft/node.ts';
 import { MembershipServer } from '../../../../../solutions/lab3-raft/membership.ts';
 
-class Variant extends MembershipServer {
-  protected override stepDown(): void {
-    const { leadership } = this;
-    // Step down immediately on a newer term.
-    if (leadership?.term !== this.currentTerm || !this.hasLeft) return super.stepDown();
-    this.env.spawn('farewell', async () => {
-      await this.env.sleep(150);
-      if (this.leadership === leadership && this.hasLeft) super.stepDown();
-    });
-  }
-}
+export const withFarewell = (Base: typeof MembershipServer): typeof MembershipServer =>
+  class extends Base {
+    protected override stepDown(): void {
+      const { leadership } = this;
+      // Step down immediately on a newer term.
+      if (leadership?.term !== this.currentTerm || !this.hasLeft) return super.stepDown();
+      this.env.spawn('farewell', async () => {
+        await this.env.sleep(150);
+        if (this.leadership === leadership && this.hasLeft) super.stepDown();
+      });
+    }
+  };
+
+const Variant = withFarewell(MembershipServer);
 
 export const start = startWith({ createRaft: (...args) => new Variant(...args).start() });

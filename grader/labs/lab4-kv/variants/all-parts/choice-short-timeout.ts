@@ -9,13 +9,16 @@ import { createServerOf } from '../../../../../solutions/lab4-kv/server.ts';
 
 const TIMEOUT = 100;
 
-class Variant extends LogReplica {
-  override submit(command: Plain): Promise<Submitted> {
-    const submitted = super.submit(command);
-    const timeout = this.env.sleep(TIMEOUT).then(() => ({ status: 'unknown' }) as const);
-    return Promise.race([submitted, timeout]);
-  }
-}
+export const withShortTimeout = (Base: typeof LogReplica): typeof LogReplica =>
+  class extends Base {
+    override submit(command: Plain): Promise<Submitted> {
+      const submitted = super.submit(command);
+      const timeout = this.env.sleep(TIMEOUT).then(() => ({ status: 'unknown' }) as const);
+      return Promise.race([submitted, timeout]);
+    }
+  };
+
+const Variant = withShortTimeout(LogReplica);
 
 const createReplica: CreateReplica = (...args) => new Variant(...args);
 const halves = { createReplica, kv: parts.kv };

@@ -28,56 +28,66 @@ const withoutTags =
   };
 
 /** Puts the commands of 4 ms into one entry, and hands snapshots to Raft after `apply` returns. */
-class BatchingReplica extends replica.LogReplica {
-  batch?: { readonly commands: Plain[]; readonly done: Promise<Lab.Submitted> };
+export const withBatches = (Base: typeof replica.LogReplica): typeof replica.LogReplica =>
+  class extends Base {
+    batch?: { readonly commands: Plain[]; readonly done: Promise<Lab.Submitted> };
 
-  override async submit(command: Plain): Promise<Lab.Submitted> {
-    if (!this.batch || JSON.stringify([...this.batch.commands, command]).length > 3800) {
-      const commands: Plain[] = [];
-      const done = this.env.sleep(4).then(() => {
-        if (this.batch?.commands === commands) delete this.batch;
-        return super.submit(commands);
-      });
-      this.batch = { commands, done };
+    override async submit(command: Plain): Promise<Lab.Submitted> {
+      if (!this.batch || JSON.stringify([...this.batch.commands, command]).length > 3800) {
+        const commands: Plain[] = [];
+        const done = this.env.sleep(4).then(() => {
+          if (this.batch?.commands === commands) delete this.batch;
+          return super.submit(commands);
+        });
+        this.batch = { commands, done };
+      }
+      const i = this.batch.commands.push(command) - 1;
+      const all = await this.batch.done;
+      return all.status === 'applied'
+        ? { ...all, result: (all.result as Plain[])[i] ?? null }
+        : all;
     }
-    const i = this.batch.commands.push(command) - 1;
-    const all = await this.batch.done;
-    return all.status === 'applied' ? { ...all, result: (all.result as Plain[])[i] ?? null } : all;
-  }
 
+    protected override takeSnapshot(index: Index): void {
+      const data = this.machine.snapshot();
+      this.lastSnapshot = index;
+      void this.env.sleep(10).then(() => this.raft.snapshot(index, data));
+    }
+  };
+
+export const applyBatches = (machine: Lab.Machine): Lab.Machine => ({
+  apply: (index, batch) => (batch as Plain[]).map((command) => machine.apply(index, command)),
+  snapshot: () => machine.snapshot(),
+  restore: (data) => machine.restore(data),
+});
+
+class UntaggedReplica extends withBatches(replica.LogReplica) {
   /** A leader's entries can't be overwritten until it has seen a later term. */
   protected override isMine({ term }: replica.Waiter): boolean {
     return this.raft.status().term === term;
   }
-
-  protected override takeSnapshot(index: Index): void {
-    const data = this.machine.snapshot();
-    this.lastSnapshot = index;
-    void this.env.sleep(10).then(() => this.raft.snapshot(index, data));
-  }
 }
 
 const createReplica: Lab.CreateReplica = (env, servers, createRaft, machine) =>
-  new BatchingReplica(env, servers, withoutTags(createRaft), {
-    apply: (index, batch) => (batch as Plain[]).map((command) => machine.apply(index, command)),
-    snapshot: () => machine.snapshot(),
-    restore: (data) => machine.restore(data),
-  });
+  new UntaggedReplica(env, servers, withoutTags(createRaft), applyBatches(machine));
 
 /** Registrations can share an index, so a client ID also has its position in the entry. */
-class BatchingServer extends KvServer {
-  declare last: readonly [index: Index, position: number] | undefined;
+export const withBatchedIds = <T extends typeof KvServer>(Base: T): T =>
+  class extends (Base as typeof KvServer) {
+    declare last: readonly [index: Index, position: number] | undefined;
 
-  protected override registerClient(index: Index): Plain {
-    this.last = [index, this.last?.[0] === index ? this.last[1] + 1 : 0];
-    const clientId = this.last.join('.');
-    this.state = this.kv.openSession(this.state, clientId);
-    return { status: 'ok', clientId };
-  }
-}
+    protected override registerClient(index: Index): Plain {
+      this.last = [index, this.last?.[0] === index ? this.last[1] + 1 : 0];
+      const clientId = this.last.join('.');
+      this.state = this.kv.openSession(this.state, clientId);
+      return { status: 'ok', clientId };
+    }
+  } as unknown as T;
+
+const BatchingServer = withBatchedIds(KvServer);
 
 /** Executes a repeated read again, and counts every late duplicate as a use of its session. */
-class RereadingSessions extends sessions.KvSessions {
+export class RereadingSessions extends sessions.KvSessions {
   override answerRequest(state: sessions.KvData, request: Lab.ClientRequestArgs) {
     const { operation, session } = request;
     const record = session && this.findSession(state, session);
@@ -89,12 +99,15 @@ class RereadingSessions extends sessions.KvSessions {
 }
 
 /** Leaves gaps between its sequence numbers. */
-class SkippingClerk extends SessionClerk {
-  protected override nextSession(clientId: string): Lab.Session {
-    if (this.sequenceNum > 0) this.sequenceNum++;
-    return super.nextSession(clientId);
-  }
-}
+export const withGaps = (Base: typeof SessionClerk): typeof SessionClerk =>
+  class extends Base {
+    protected override nextSession(clientId: string): Lab.Session {
+      if (this.sequenceNum > 0) this.sequenceNum++;
+      return super.nextSession(clientId);
+    }
+  };
+
+const SkippingClerk = withGaps(SessionClerk);
 
 const halves = { createReplica, kv: sessions.createKv(new RereadingSessions()) };
 

@@ -14,7 +14,7 @@ import { KvServer } from '../../../../../solutions/lab4-kv/server.ts';
 type LeaderHint = { readonly leaderHint?: NodeId };
 
 /** Learns who leads the current term from the tags of the entries that it applies. */
-class HintingReplica extends LogReplica {
+export class HintingReplica extends LogReplica {
   declare proposer: { readonly id: NodeId; readonly term: Term } | undefined;
 
   protected override createTag(): string {
@@ -46,36 +46,42 @@ class HintingReplica extends LogReplica {
   }
 }
 
-class SkippingServer extends KvServer {
-  override apply(index: Index, command: Plain): Plain {
-    return command === null ? null : super.apply(index, command);
-  }
-}
+export const withNoOps = <T extends typeof KvServer>(Base: T): T =>
+  class extends (Base as typeof KvServer) {
+    override apply(index: Index, command: Plain): Plain {
+      return command === null ? null : super.apply(index, command);
+    }
+  } as unknown as T;
 
-class RedirectedClerk extends SessionClerk {
-  #leader = this.servers[0] as NodeId;
-  #hint: NodeId | undefined;
+const SkippingServer = withNoOps(KvServer);
 
-  protected override get targetId(): NodeId {
-    return this.#leader;
-  }
+export const withRedirects = (Base: typeof SessionClerk): typeof SessionClerk =>
+  class extends Base {
+    #leader = this.servers[0] as NodeId;
+    #hint: NodeId | undefined;
 
-  protected override advanceTarget(): void {
-    const next = (this.servers.indexOf(this.#leader) + 1) % this.servers.length;
-    this.#leader = this.#hint ?? (this.servers[next] as NodeId);
-  }
+    protected override get targetId(): NodeId {
+      return this.#leader;
+    }
 
-  protected override retryUntil<Reply extends { status: string }>(
-    deadline: Millis,
-    ask: () => Promise<Reply | undefined>,
-  ): Promise<Reply | undefined> {
-    return super.retryUntil(deadline, async () => {
-      const reply = await ask();
-      this.#hint = (reply as LeaderHint | undefined)?.leaderHint;
-      return reply;
-    });
-  }
-}
+    protected override advanceTarget(): void {
+      const next = (this.servers.indexOf(this.#leader) + 1) % this.servers.length;
+      this.#leader = this.#hint ?? (this.servers[next] as NodeId);
+    }
+
+    protected override retryUntil<Reply extends { status: string }>(
+      deadline: Millis,
+      ask: () => Promise<Reply | undefined>,
+    ): Promise<Reply | undefined> {
+      return super.retryUntil(deadline, async () => {
+        const reply = await ask();
+        this.#hint = (reply as LeaderHint | undefined)?.leaderHint;
+        return reply;
+      });
+    }
+  };
+
+const RedirectedClerk = withRedirects(SessionClerk);
 
 const createReplica: Lab.CreateReplica = (...args) => new HintingReplica(...args);
 const halves = { createReplica, kv: parts.kv };

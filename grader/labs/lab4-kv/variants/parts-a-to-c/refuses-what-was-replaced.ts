@@ -6,12 +6,13 @@ import type { Index } from '#lab3';
 import { LogReplica, type TaggedCommand } from '../../../../../solutions/lab4-kv/replica.ts';
 import { startWithReplica } from '../../mutants/shared/start-with.ts';
 
-class CertainReplica extends LogReplica {
-  protected override apply(index: Index, tagged: TaggedCommand): void {
-    const waiter = this.waiting.get(index);
-    if (waiter && !this.isMine(waiter, tagged)) this.settle(index, { status: 'not-leader' });
-    super.apply(index, tagged);
-  }
-}
+export const withRefusals = (Base: typeof LogReplica): typeof LogReplica =>
+  class extends Base {
+    protected override apply(index: Index, tagged: TaggedCommand): void {
+      const waiter = this.waiting.get(index);
+      if (waiter && !this.isMine(waiter, tagged)) this.settle(index, { status: 'not-leader' });
+      super.apply(index, tagged);
+    }
+  };
 
-export const start = startWithReplica(CertainReplica);
+export const start = startWithReplica(withRefusals(LogReplica));

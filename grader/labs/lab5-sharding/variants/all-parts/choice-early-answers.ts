@@ -22,19 +22,24 @@ import { ShardController } from '../../../../../solutions/lab5-sharding/controll
 import { ShardGroup } from '../../../../../solutions/lab5-sharding/group.ts';
 import { parts } from '../../../../../solutions/lab5-sharding/index.ts';
 import { formatId } from '../../../../../solutions/lab5-sharding/locks.ts';
-import { TransactionalClerk } from '../../../../../solutions/lab5-sharding/transactions.ts';
+import {
+  TransactionalClerk,
+  type TransactionGroup,
+} from '../../../../../solutions/lab5-sharding/transactions.ts';
 
 const RELEASE_WITHIN: Millis = 10_000;
 
 /** B1: "You may check on arrival as well, but only on a leader that has applied an entry". */
-const createGroup: CreateGroup = (env, group, _directory, createRaft) => {
-  let raft: Raft | undefined;
+export function withEarlyCheck<T extends typeof ShardGroup | typeof TransactionGroup>(
+  Base: T,
+  getRaft: () => Raft | undefined,
+): T {
   /** The last term in which a command that this server submitted was applied. */
   let provenTerm: number | undefined;
 
-  class CheckingGroup extends ShardGroup {
+  return class extends (Base as typeof ShardGroup) {
     protected override async submit<Reply>(command: Plain) {
-      const term = raft?.status().term;
+      const term = getRaft()?.status().term;
       const submitted = await this.replica.submit(command);
       if (submitted.status !== 'applied') return submitted;
       provenTerm = term;
@@ -42,14 +47,18 @@ const createGroup: CreateGroup = (env, group, _directory, createRaft) => {
     }
 
     protected override async onClientRequest(request: ClientRequestArgs) {
-      const status = raft?.status();
+      const status = getRaft()?.status();
       const held = this.holdings[shardOf(request.operation.key)];
       if (status?.isLeader && status.term === provenTerm && (!held || held.isFrozen))
         return { status: 'wrong-group' } as const;
       return super.onClientRequest(request);
     }
-  }
+  } as unknown as T;
+}
 
+const createGroup: CreateGroup = (env, group, _directory, createRaft) => {
+  let raft: Raft | undefined;
+  const CheckingGroup = withEarlyCheck(ShardGroup, () => raft);
   return new CheckingGroup(env, group, (...args) => (raft = createRaft(...args))).start();
 };
 
@@ -119,7 +128,7 @@ class Directory extends Configs {
   readonly clerk: Clerk = this.directory;
 }
 
-class EarlyClerk extends TransactionalClerk {
+export class EarlyClerk extends TransactionalClerk {
   readonly #recorder: Clerk;
 
   constructor(env: ClientEnv, directory: readonly NodeId[]) {

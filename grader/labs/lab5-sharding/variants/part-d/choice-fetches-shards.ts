@@ -8,7 +8,6 @@ import type { Raft } from '#lab3';
 import { startWith } from '../../../../../labs/lab5-sharding/node.ts';
 import type {
   CreateGroup,
-  CreateTransactionClerk,
   GroupId,
   MoveArgs,
   Shard,
@@ -28,7 +27,7 @@ const POLL_INTERVAL: Millis = 100;
 /** C1: "A freeze must then also say which configuration gave the shard to the old owner". */
 type FreezeArgs = MoveArgs & { readonly since?: number };
 
-class FetchingGroup extends TransactionGroup {
+export class FetchingGroup extends TransactionGroup {
   protected override applyStep(command: StepCommand & FreezeArgs): Plain {
     const { shard, since = 0 } = command;
     const hasArrived = (this.holdings[shard]?.num ?? 0) >= since;
@@ -69,53 +68,54 @@ class Fetcher extends ShardController {
   }
 }
 
-class WritingController extends ShardController {
+export class WritingController extends ShardController {
   protected override async finish(): Promise<void> {}
 }
 
-const createGroup: CreateGroup = (env, options, directory, createRaft) => {
-  let raft: Raft | undefined;
-  const group = new FetchingGroup(env, options, (...args) => (raft = createRaft(...args))).start();
-  const fetcher = new Fetcher(env, new Configs(env, directory));
-  const isLeader = (): boolean => raft?.status().isLeader === true;
-  env.spawn('follow the map', () => fetcher.followConfigs(options.id, isLeader));
-  return group;
-};
+/** Starts a server whose class depends on its own Raft, and the task that fetches its shards. */
+export const createFetchingGroup =
+  (getClass: (getRaft: () => Raft | undefined) => typeof TransactionGroup): CreateGroup =>
+  (env, options, directory, createRaft) => {
+    let raft: Raft | undefined;
+    const Group = getClass(() => raft);
+    const group = new Group(env, options, (...args) => (raft = createRaft(...args))).start();
+    const fetcher = new Fetcher(env, new Configs(env, directory));
+    const isLeader = (): boolean => raft?.status().isLeader === true;
+    env.spawn('follow the map', () => fetcher.followConfigs(options.id, isLeader));
+    return group;
+  };
 
 /** Returns as soon as its decision is recorded. The groups are notified later. */
-class LateTellingClerk extends TransactionalClerk {
-  /**
-   * A second clerk that notifies the groups in the background, one decision at a time. The main
-   * clerk can't do this, because it may already be busy with its next call.
-   */
-  protected teller: TransactionalClerk | undefined;
-  protected telling: Promise<void> = Promise.resolve();
+export const withLateDecisions = (Base: typeof TransactionalClerk): typeof TransactionalClerk =>
+  class extends Base {
+    /**
+     * A second clerk that notifies the groups in the background, one decision at a time. The main
+     * clerk can't do this, because it may already be busy with its next call.
+     */
+    readonly #teller: TransactionalClerk;
+    #telling: Promise<void> = Promise.resolve();
 
-  constructor(
-    ...all: [...ConstructorParameters<typeof TransactionalClerk>, teller?: TransactionalClerk]
-  ) {
-    const [env, directory, teller] = all;
-    super(env, directory);
-    this.teller = teller;
-  }
+    constructor(...args: ConstructorParameters<typeof TransactionalClerk>) {
+      const teller = new TransactionalClerk(...args);
+      super(...args);
+      this.#teller = teller;
+    }
 
-  protected override async sendDecision(
-    ...asked: Parameters<TransactionalClerk['sendDecision']>
-  ): Promise<void> {
-    const teller = this.teller as LateTellingClerk | undefined;
-    if (!teller) return super.sendDecision(...asked);
-    this.telling = this.telling.then(() => teller.sendDecision(...asked));
-    this.env.spawn('tell', () => this.telling);
-  }
-}
+    protected override async sendDecision(
+      ...asked: Parameters<TransactionalClerk['sendDecision']>
+    ): Promise<void> {
+      this.#telling = this.#telling.then(() => this.#teller['sendDecision'](...asked));
+      this.env.spawn('tell', () => this.#telling);
+    }
+  };
 
-const createTransactionClerk: CreateTransactionClerk = (env, directory) =>
-  new LateTellingClerk(env, directory, new LateTellingClerk(env, directory));
+const createGroup = createFetchingGroup(() => FetchingGroup);
+const LateTellingClerk = withLateDecisions(TransactionalClerk);
 
 export const start = startWith({
   ...parts,
   createGroup,
   createTransactionGroup: createGroup,
-  createTransactionClerk,
+  createTransactionClerk: (env, directory) => new LateTellingClerk(env, directory),
   createController: (env, directory) => new WritingController(env, new Configs(env, directory)),
 });
