@@ -89,8 +89,8 @@ const figure8 = definePlay({
     'leads and accepts the command black. (b) n3 leads and accepts white. (c) n1 leads ' +
     'again, and black reaches n2. (d) n3 leads again.',
   question:
-    'The entry black is on two of three disks, and the leader knows it. Is black ' +
-    'committed? What can n3 do to it in (d)?',
+    'The entry black is on two of three disks, and the leader knows it. If leaders append no ' +
+    'entries of their own, is black committed? What can n3 do to it in (d)?',
   choices: [
     'It is committed, and n3 has to keep it',
     'It is not committed, and n3 can replace it',
@@ -99,11 +99,13 @@ const figure8 = definePlay({
   correct: 'It is not committed, and n3 can replace it',
   isDecisive: (event) => event.type === 'note' && event.text.startsWith('(c)'),
   focus: DISKS,
+  isAboutReference: true,
   answer:
-    'The entry is not committed, so n1 must not apply it: black is from an earlier term, ' +
-    'and n1 may count replicas only for entries from its current term. In (d), n2 votes ' +
-    'for n3 because white has a later term than black, so n3 wins and overwrites black. ' +
-    'Now edit SCENES in plays/figure-8.ts and try to lose an entry that was applied.',
+    'Replicas alone do not commit black: it is from an earlier term, and n1 may count ' +
+    'replicas only for entries from its current term. If n2 has nothing newer in (d), it ' +
+    'votes for n3, because white has a later term than black, and n3 overwrites black. But if ' +
+    "your leaders append a no-op, n1's reaches n2 in (c) and commits black with it, and n3 " +
+    "can't win. Now edit SCENES in plays/figure-8.ts and try to lose an entry that was applied.",
   run: (story) => playScenes(story),
 });
 
