@@ -10,7 +10,7 @@ import type { ShardStory, TransactOptions } from './shard-story.ts';
 /** What a transaction does with its first key, and with all the others. */
 export type TransactionKind = Readonly<Record<'first' | 'others', 'read' | 'write' | 'fail'>>;
 
-/** Transactions that write all, some or none of their keys. `fail` is a `cas` that doesn't match. */
+/** Transactions that write all, some or none of their keys. `fail` is a failing `cas`. */
 export const TRANSACTION_KINDS: readonly TransactionKind[] = [
   { first: 'write', others: 'write' },
   { first: 'read', others: 'write' },
@@ -39,7 +39,7 @@ export const varyKeys = (story: ShardStory): readonly Key[] =>
     ['e', 'b', 'a'],
   ]);
 
-/** Lists the operations of a transaction on keys that hold `values`. Each `cas` has a fresh value. */
+/** Lists a transaction's operations on keys that hold `values`. Each `cas` has a fresh value. */
 export const createOperations = (
   story: ShardStory,
   { first, others }: TransactionKind,

@@ -103,8 +103,8 @@ export const withSilence = (Base: typeof MembershipServer): typeof MembershipSer
     #stickyUntil: Millis = 0;
 
     /**
-     * Leader stickiness without a pre-vote: a server may ignore RequestVote "for one election timeout
-     * after it last heard from a leader", and "either refuses the vote or doesn't reply".
+     * Leader stickiness without a pre-vote: a server may ignore RequestVote "for one election
+     * timeout after it last heard from a leader", and "either refuses the vote or doesn't reply".
      */
     override start(): this {
       const { rpc } = this.env;

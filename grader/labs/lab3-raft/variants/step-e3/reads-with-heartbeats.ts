@@ -15,8 +15,8 @@ import type { Leadership, Follower } from '../../../../../solutions/lab3-raft/le
 export const withPassiveReads = <T extends typeof TransferableLeadership>(Base: T): T =>
   class extends (Base as typeof TransferableLeadership) {
     /**
-     * Maps each request to the value of `#reads` when it was sent. `#answered` maps each follower to
-     * the highest such value that it has acknowledged.
+     * Maps each request to the value of `#reads` when it was sent. `#answered` maps each follower
+     * to the highest such value that it has acknowledged.
      */
     readonly #sentAfter = new WeakMap<AppendEntriesArgs, number>();
     readonly #answered = new Map<Follower, number>();

@@ -137,11 +137,11 @@ class ProgressRules extends RulesWithFacts<Context, RunFacts> {
     if (overlap) this.#reportStall('one-call-at-a-time', overlap);
   }
 
-  /** Reports rivals' aborts as the cause of a late transaction, if it had to start over repeatedly. */
+  /** Reports a late transaction as a livelock if rivals have aborted it more than once. */
   #reportLivelock({ node, at }: Invocation, waits: string, events: readonly Evidence[]): void {
     const aborts = this.abortedAttempts.findAborts(node, at);
     if (aborts.length < 2 || !isChecked(this.context, 'transactions-succeed')) return;
-    const text = `${waits} In that time, other clients aborted ${aborts.length} of ${node}'s attempts.`;
+    const text = `${waits} Other clients aborted ${aborts.length} of ${node}'s attempts.`;
     this.#reportStall('tx/no-livelock', { node, text, events: [...events, ...aborts.slice(-3)] });
   }
 

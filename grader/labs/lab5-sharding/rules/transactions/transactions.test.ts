@@ -187,7 +187,7 @@ describe('transaction deadlines', () => {
     };
     const livelock = abort('c2', 'c1', 'c2', 'c2');
     expect(livelock.brokenRules).toEqual(['tx/no-livelock', 'transactions-succeed']);
-    expect(livelock.violations[0]?.text).toContain("other clients aborted 3 of c1's attempts");
+    expect(livelock.violations[0]?.text).toContain("Other clients aborted 3 of c1's attempts");
     expect(abort('c2', 'c1', 'c1').brokenRules).toEqual(['transactions-succeed']);
   });
 

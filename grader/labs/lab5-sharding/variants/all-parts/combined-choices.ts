@@ -1,5 +1,5 @@
 /**
- * Makes as many of the allowed choices as fit together. Its groups fetch their own shards, and check
+ * Makes as many of the allowed choices as fit together. Its groups fetch their own shards and check
  * ownership on arrival. Its clerk locks shards in any order, gives up instead of waiting, doesn't
  * record those aborts, and returns before the groups have its decision. Its groups can't also wait
  * for locks, because clerks that lock in different orders would then deadlock.

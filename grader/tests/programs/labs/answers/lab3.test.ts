@@ -303,7 +303,8 @@ const MISTAKES = [
     killer: '3e-hand-over',
     mistake: 'trusts nextIndex when a transfer starts',
     from: 'this.transfer = transfer;',
-    to: '$& const { nextIndex } = this.progress.get(to); void this.handOverIfReady(to, { nextIndex, matchIndex: nextIndex - 1 });',
+    to: `$& const { nextIndex } = this.progress.get(to);
+      void this.handOverIfReady(to, { nextIndex, matchIndex: nextIndex - 1 });`,
   },
   {
     step: 'E2',

@@ -272,7 +272,8 @@ testAnswers('lab5', [
     seed: 2,
     mistake: 'answers a repeated prepare with its pending writes',
     from: 'operations.map(({ key }) => kv.read(state.store, key))',
-    to: "operations.map((one) => one.op === 'cas' && findLock(state, one.key) ? one.value : kv.read(state.store, one.key))",
+    to: `operations.map(({ op, key, value }) =>
+      op === 'cas' && findLock(state, key) ? value : kv.read(state.store, key))`,
   },
   {
     step: 'D1',
@@ -309,7 +310,9 @@ testAnswers('lab5', [
     killer: '5d-dead-client',
     mistake: 'ignores a decision that is older than the last one',
     from: 'const pending =',
-    to: "if (parseId(id).sequenceNum <= (state.lastDecided[parseId(id).clerkId] ?? 0)) return { state, reply: { status: 'ok' } }; $&",
+    to: `if (parseId(id).sequenceNum <= (state.lastDecided[parseId(id).clerkId] ?? 0))
+        return { state, reply: { status: 'ok' } };
+      $&`,
   },
   {
     step: 'D3',
