@@ -6,7 +6,7 @@ import { startWithStore } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'A group answers a read of a single key even if the key is locked.',
   killers: ['5d-half-told'],
-  rule: 'tx/fresh-answers',
+  rule: 'tx/all-or-nothing',
 });
 
 class Mutant extends LockingStore {

@@ -6,7 +6,7 @@ import { startWithStore } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: "A repeated decision finds no lock of its own, and removes a different transaction's.",
   killers: ['5d-transfers'],
-  rule: 'tx/no-lost-update',
+  rule: 'tx/all-or-nothing',
 });
 
 class Mutant extends LockingStore {

@@ -7,7 +7,7 @@ import { startWithTransactionGroup } from './shared/start-with.ts';
 export const declaration = defineMutant({
   mistake: 'A server keeps locks only in its memory, and not in the log.',
   killers: ['5d-half-told', '5d-transfers'],
-  rule: 'tx/fresh-answers',
+  rule: 'tx/all-or-nothing',
 });
 
 class Mutant extends TransactionGroup {
