@@ -6,4 +6,9 @@ export type IntendedChange = {
 };
 
 /** The scores that have changed on purpose since the newest release. Each release empties this. */
-export const INTENDED_CHANGES: readonly IntendedChange[] = [];
+export const INTENDED_CHANGES: readonly IntendedChange[] = [
+  {
+    changelog: 'lets a `get` read a locked key',
+    differences: { lab5: /^5d-crossed, D1 that lets a get ignore a lock: pass 1\/1 → fail 0\/1$/ },
+  },
+];
