@@ -108,6 +108,7 @@ describe('accepts-matching-entries', () => {
   test('after a conflict, reports a refusal only if the match is before the conflict', () => {
     const refuse = (previous: [index: number, term: number]): readonly string[] => {
       const { run, log } = withThreeEntries();
+      for (const id of ['n4', 'n5']) run.save(id, { currentTerm: 1, votedFor: null });
       for (const id of ['n3', 'n4', 'n5']) run.replicate('n1', id, 1, log.slice(0, 1));
       run.elect('n3', 2, ['n4', 'n5'], [1, 1]).proposeAndSave('n3', 2, log.slice(0, 1), 'y2');
       run.save('n2', { currentTerm: 2, votedFor: null });
