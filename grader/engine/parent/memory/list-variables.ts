@@ -2,7 +2,7 @@
 import { CONSTANTS } from '../../protocol/memory.ts';
 import type { Value } from '../../protocol/value-table.ts';
 import type { Snapshot } from './list-changes.ts';
-import { findChild, isUnknown, joinPath } from './pair-children.ts';
+import { findChild, isUnknown, joinPath, pairChildren } from './pair-children.ts';
 import { previewCopy } from './preview-copy.ts';
 
 /** A variable, a field, an item of a collection, or a group of variables. */
@@ -38,12 +38,14 @@ export const DISK = 'disk';
 const FEW_FIELDS = 3;
 
 function listVariables(parent: Value, earlier: Value | undefined, path: string): Variable[] {
-  // An item that has only moved is the same.
   const isByPosition = parent.kind === 'list' || parent.kind === 'set';
-  const earlierItems = new Set(isByPosition ? earlier?.children.values() : []);
+  const changedItems = isByPosition
+    ? pairChildren(earlier, parent).filter(({ after }) => after)
+    : [];
   return [...parent.children].map(([name, value]) => {
-    const hasMoved = earlierItems.has(value) && (value.kind !== 'leaf' || parent.kind === 'set');
-    const before = hasMoved ? value : findChild(earlier, name);
+    // An item that has only moved is the same.
+    const item = changedItems.find((pair) => pair.name === name) ?? { before: value };
+    const before = isByPosition ? item.before : findChild(earlier, name);
     const ownPath = joinPath(path, parent, name);
     return {
       name,
