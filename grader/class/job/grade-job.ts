@@ -22,6 +22,7 @@ import { openSuitePool, type CustomSuite } from '../../suites/load-suite.ts';
 import type { GradeTarget, Part } from '../../kit/manifest.ts';
 import { LABS, type Lab } from '../../labs/index.ts';
 import type { FilesByLab } from '../../uploads/submission/choose-files.ts';
+import { chooseDetailed, listMistakes } from '../../formats/text/official-report.ts';
 import { packReport } from './student-report.ts';
 import { placeLabs, unpackLabs } from '../../uploads/submission/unpack-labs.ts';
 import { FileGuard } from './file-guard.ts';
@@ -127,12 +128,15 @@ function explainZero(rows: readonly GradedScenario[]): string {
 export const listCountedParts = (graded: readonly Part[], pieces: GradeJob['pieces']): Part[] =>
   graded.filter(({ challenge }) => !challenge || pieces !== undefined || graded.length === 1);
 
-function listCountedScores({ parts }: Grade, { pieces }: GradeJob): PartScore[] {
-  const counted = listCountedParts(
+const listCounted = ({ parts }: Grade, { pieces }: GradeJob): Part[] =>
+  listCountedParts(
     parts.map(({ part }) => part),
     pieces,
   );
-  return parts.filter(({ part }) => counted.includes(part));
+
+function listCountedScores(whole: Grade, job: GradeJob): PartScore[] {
+  const counted = listCounted(whole, job);
+  return whole.parts.filter(({ part }) => counted.includes(part));
 }
 
 function summarizeGrade(whole: Grade, job: GradeJob): JobResult {
@@ -209,7 +213,7 @@ async function createResult(
   const shorten = (text: string): string => text.replaceAll(prefix, '');
   const remarks = summary.remarks.filter((remark) => !aboutCourse.includes(remark)).map(shorten);
   const substitutions = summarizeSubstitutions(whole).map(shorten);
-  const report = await packReport(whole, kit, suite, prefix);
+  const report = await packReport(whole, listCounted(whole, job), kit, suite, prefix);
   return { ...summary, remarks, ...(substitutions.length > 0 && { substitutions }), report };
 }
 
@@ -237,7 +241,16 @@ async function gradeUnpacked(
     const target = { lab, ...(part && { part }), ...(job.pieces && { pieces: job.pieces }) };
     const entry = path.join(top, 'labs', lab.folder, 'index.ts');
     const kit = suite?.kit ?? (await loadKit(lab.id));
-    const shrinking = job.shrinks && { shrinkWith: kit, shrinksFirstOnly: true, hiddenBy: suite };
+    const listShown = (visible: Grade): string[] =>
+      chooseDetailed(listMistakes(visible, kit, listCounted(visible, job))).map(
+        ({ row }) => row.id,
+      );
+    const shrinking = job.shrinks && {
+      shrinkWith: kit,
+      shrinksFirstOnly: true,
+      listShown,
+      hiddenBy: suite,
+    };
     const options: OfficialOptions = { target, entry, ...job.settings, ...shrinking };
     const whole = await finishGrade(grade(options, pool));
     assertNothingBroken(whole, job);

@@ -1,4 +1,5 @@
 /** Ordinary changes on the platform give the right grade, and need no review. */
+import fs from 'node:fs';
 import { expect, test } from 'vitest';
 import { findSkeleton } from '../../../course/skeletons.ts';
 import { LAB2, startTerm } from '../../support/class/start-term.ts';
@@ -53,6 +54,16 @@ test("an untouched skeleton doesn't replace earlier work", async () => {
     cells: ['7,,', ',,'],
     said: expect.stringContaining('only the skeleton'),
   });
+});
+
+test('a student who submits only the skeleton is named, and told so', async () => {
+  const top = makeFolder({ 'in/ada.zip': zip({ [CLIENT]: findSkeleton(CLIENT) ?? '' }) });
+  const reports = `${top}/reports`;
+  const { said } = await runClass(top, { only: '1a-first-call', runTasks: 'really', reports });
+  expect(said).toMatch(/! ada: .* has only the unchanged skeleton of lab1/);
+  expect(fs.readFileSync(`${reports}/ada/1a-first-call.txt`, 'utf8')).toMatch(
+    /skeleton, unchanged[^]*RPC: 0\//,
+  );
 });
 
 test("a Moodle worksheet's new maximum and another lab's scores aren't changes", async () => {
