@@ -4,7 +4,7 @@ import type { CodeExcerpt } from '../../engine/parent/evidence/code-excerpts.ts'
 import type { ExecutedLine, FunctionRun } from '../../engine/parent/evidence/function-runs.ts';
 import type { QuotedEvent } from '../../viewer/run-document.ts';
 import { headingLines } from './excerpt-heading.ts';
-import { chosenLines, describeCaller, titleLines } from './function-lines.ts';
+import { chosenLines, describeCaller, fitText, titleLines } from './function-lines.ts';
 import type { TerminalStyle } from './terminal-style.ts';
 
 type Candidate = {
@@ -89,10 +89,17 @@ export function reportCodeLines(
     room -= cost;
     if (room === 0) break;
   }
+  const omittedLines = ({ omitted = [] }: CodeExcerpt): string[] => {
+    const rows = omitted.flatMap((text) => fitText(text, style.width, '    '));
+    if (!isComplete || rows.length > room) return [];
+    room -= rows.length;
+    return rows.map(style.dim);
+  };
   return excerpts
     .filter(isShown)
     .flatMap((excerpt) => [
       ...headingLines(excerpt, style).map(style.dim),
       ...listRuns(excerpt).flatMap((run) => rowsByRun.get(run) ?? []),
+      ...omittedLines(excerpt),
     ]);
 }

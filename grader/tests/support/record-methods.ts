@@ -18,7 +18,8 @@ export async function recordMethods(lines: readonly string[], methods: readonly 
   // oxlint-disable-next-line no-implied-eval, no-new-func -- runs the code under test
   const start = new Function('require', 'sleep', `${code}\nreturn { ${methods.join()} };`);
   const boot: BootNode = (env) => start(() => ({ codeProbes }), env.sleep(5));
-  const recorder = new TurnRecorder({ maxTurns: 100, keyEvents: [] });
+  const loops = sites.map((site) => site.loops ?? []);
+  const recorder = new TurnRecorder({ maxTurns: 100, keyEvents: [], loops });
   const options = { watchdog: recorder.extend(watchdog), observers: [recorder.observe] };
   const world = new World({ seed: '', ...options });
   listenToProbes(recorder);
@@ -28,5 +29,6 @@ export async function recordMethods(lines: readonly string[], methods: readonly 
     await Promise.all(methods.map((method) => world.invoke('n1', method, [])));
   });
   listenToProbes(undefined);
-  return { functions, sites, turns: recorder.finish({}).turns };
+  const { turns, waits } = recorder.finish({});
+  return { functions, sites, turns, waits };
 }

@@ -62,14 +62,33 @@ export class FilterMenu {
     return html('fieldset', {}, html('legend', {}, title), ...choices);
   }
 
-  /** Creates an input for one end of the time range, in ms. A blank input means no limit. */
-  #createTime(field: 'from' | 'to', empty: number): HTMLElement {
-    const value = this.#viewerState.filter[field];
-    const input = html('input', { type: 'number', min: 0, value: value === empty ? '' : value });
-    input.addEventListener('change', () =>
-      this.#change({ [field]: input.value === '' ? empty : input.valueAsNumber }),
+  /** Creates the inputs for the time range, in ms. A blank input means no limit. */
+  #createTimes(): HTMLElement {
+    const { filter } = this.#viewerState;
+    const createInput = (value: number, blank: number): HTMLInputElement =>
+      html('input', { type: 'number', min: 0, value: value === blank ? '' : value });
+    const start = createInput(filter.from, 0);
+    const end = createInput(filter.to, Infinity);
+    const problem = html('p', { role: 'status' });
+    const apply = (): void => {
+      const from = start.value === '' ? 0 : start.valueAsNumber;
+      const to = end.value === '' ? Infinity : end.valueAsNumber;
+      const isReversed = to < from;
+      problem.textContent = isReversed
+        ? 'The range ends before it starts, so it isn’t applied.'
+        : '';
+      for (const input of [start, end]) input.ariaInvalid = String(isReversed);
+      if (!isReversed) this.#change({ from, to });
+    };
+    for (const input of [start, end]) input.addEventListener('change', apply);
+    return html(
+      'fieldset',
+      {},
+      html('legend', {}, 'Time'),
+      html('label', {}, 'from ', start, ' ms'),
+      html('label', {}, 'to ', end, ' ms'),
+      problem,
     );
-    return html('label', {}, `${field} `, input, ' ms');
   }
 
   #fill(): void {
@@ -77,13 +96,7 @@ export class FilterMenu {
     this.#body.replaceChildren(
       this.#createChoices('Nodes', allNodes, 'hiddenNodes'),
       this.#createChoices('Messages', messageKinds, 'hiddenKinds'),
-      html(
-        'fieldset',
-        {},
-        html('legend', {}, 'Time'),
-        this.#createTime('from', 0),
-        this.#createTime('to', Infinity),
-      ),
+      this.#createTimes(),
       html('p', {}, 'A violation and its proof are always shown.'),
     );
   }

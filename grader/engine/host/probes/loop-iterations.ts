@@ -2,10 +2,11 @@
  * Remembers which values of one call belong to the same iteration of a loop, so that a report never
  * mixes two. An iteration ends when one of its sites runs again.
  */
+import type { Preview } from './call-tree.ts';
 
 type Execution = {
   readonly site: number;
-  readonly preview: string | (() => string) | undefined;
+  readonly preview: Preview;
   /** Its index in `#current`. */
   readonly position: number;
   /** Set once its iteration has ended. */
@@ -18,7 +19,7 @@ export class LoopIterations {
   readonly #lastBySite = new Map<number, Execution>();
   #endedCount = 0;
 
-  add(site: number, preview: Execution['preview']): void {
+  add(site: number, preview: Preview): void {
     const previous = this.#lastBySite.get(site);
     if (previous && !previous.iteration) {
       const executions = this.#current.splice(previous.position);

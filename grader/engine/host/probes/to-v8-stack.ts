@@ -17,3 +17,10 @@ export const toV8Stack = (stack: string): string =>
       return `    at ${/[/<]/.test(name) ? '' : name} (${location}:${column})`;
     },
   );
+
+/** Lists the line and the column of each of a stack's frames that is in the student's bundle. */
+export const listFrames = (stack = ''): [line: number, column: number][] =>
+  [...toV8Stack(stack).matchAll(/submission\.js:(\d+):(\d+)\)?$/gm)].map(([, line, column]) => [
+    Number(line),
+    Number(column),
+  ]);

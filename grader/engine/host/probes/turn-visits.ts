@@ -1,5 +1,6 @@
 /** Collects the probes that ran in one *turn* (one node's handling of one event), call by call. */
 import { groupBy } from '../../../util/group-by.ts';
+import type { CallTree, Preview } from './call-tree.ts';
 import type { Call } from './code-probes.ts';
 import { LoopIterations } from './loop-iterations.ts';
 import { isPrimitive, previewValues } from './preview-value.ts';
@@ -10,23 +11,35 @@ const MAX_PREVIEWS = 8;
 /** Only this many calls of a function are inspected in one turn. */
 const MAX_CALLS = 32;
 
+/** For each site, the IDs of the loops that contain it. See `ProbeSite.loops`. */
+export type SiteLoops = readonly (readonly number[])[];
+
+const NO_LOOPS: readonly number[] = [];
+
 type Visit = { -readonly [K in keyof SiteVisit]: SiteVisit[K] } & { values: string[] };
 
 export class TurnVisits {
   /** In order of first execution. */
   #visits: Visit[] = [];
   readonly #byCall = new Map<number, Map<number, Visit>>();
-  /** The inspected calls of each function, and the call of each function that ran last. */
+  /** The inspected calls of each function. */
   readonly #inspected = new Map<number, Set<number>>();
-  readonly #latest = new Map<number, number>();
   readonly #iterations = new Map<number, LoopIterations>();
+  readonly #tree: CallTree;
+  readonly #loops: SiteLoops;
+
+  constructor(tree: CallTree, loops: SiteLoops) {
+    this.#tree = tree;
+    this.#loops = loops;
+  }
 
   get all(): readonly Visit[] {
     return this.#visits;
   }
 
-  get latestCalls(): number[] {
-    return [...this.#latest.values()];
+  /** Whether a call's visits are listed under its own ID. */
+  has(call: number): boolean {
+    return this.#byCall.has(call);
   }
 
   #admit(call: Call | undefined): number {
@@ -34,9 +47,7 @@ export class TurnVisits {
     const inspected = this.#inspected.get(call.funcIndex) ?? new Set();
     this.#inspected.set(call.funcIndex, inspected);
     if (inspected.size < MAX_CALLS) inspected.add(call.id);
-    const id = inspected.has(call.id) ? call.id : OTHER_CALLS;
-    this.#latest.set(call.funcIndex, id);
-    return id;
+    return inspected.has(call.id) ? call.id : OTHER_CALLS;
   }
 
   #find(call: number, site: number): Visit {
@@ -67,6 +78,7 @@ export class TurnVisits {
     visit.count++;
     // Bit flags: 1 if the condition was ever true, 2 if it was ever false.
     const outcomes = visit.outcomes | (outcome === undefined ? 0 : outcome ? 1 : 2);
+    let preview: Preview;
     if (visit.call !== OTHER_CALLS) {
       // Always record the values when a condition has a new outcome, as on a loop's last iteration.
       const isNewOutcome = outcomes !== visit.outcomes;
@@ -77,8 +89,11 @@ export class TurnVisits {
 
       // A primitive can't change, so its preview can wait until it turns out to be needed.
       const canWait = text === undefined && values?.every(isPrimitive);
-      iterations?.add(site, canWait && values ? () => previewValues(values, outcome) : text);
+      preview = canWait && values ? () => previewValues(values, outcome) : text;
+      iterations?.add(site, preview);
     }
+    if (call) this.#tree.switchTo(call);
+    this.#tree.reach(site, this.#loops[site] ?? NO_LOOPS, values === undefined, preview);
     visit.outcomes = outcomes;
     return visit;
   }
@@ -109,5 +124,6 @@ export class TurnVisits {
       others.outcomes |= outcomes;
     }
     this.#visits = this.#visits.filter(({ call }) => !dropped.has(call));
+    for (const call of dropped) this.#byCall.delete(call);
   }
 }

@@ -2,10 +2,12 @@
 import { findEvidenceTurns, type ViolationEvidence } from './evidence.ts';
 import {
   encodeBranch,
+  type Effect,
   type FailedCall,
   type Recording,
   type Turn,
 } from '../../protocol/recording.ts';
+import { NO_OWN_CODE } from './own-code.ts';
 import { findStalledTurns, isStall } from './stalled-turns.ts';
 
 /**
@@ -60,6 +62,47 @@ function listCitedTurns(recording: Recording, violation: ViolationEvidence): Tur
 }
 
 /**
+ * Finds the effect that a turn's code is shown for: the last one that the violation cites, or else
+ * the message that a related turn handled.
+ * @param related the related turns, most relevant first
+ */
+export function findRelevantEffect(
+  recording: Recording,
+  violation: ViolationEvidence,
+  turn: Turn,
+  related: Iterable<Turn>,
+): Effect | undefined {
+  const cited = findCitedEffect(recording, violation, turn);
+  if (cited) return cited;
+  for (const other of related) {
+    if (other === turn) break;
+    if (recording.turns[other.sender ?? -1] === turn) return turn.effects[other.send ?? -1];
+  }
+  return undefined;
+}
+
+export function findCitedEffect(
+  recording: Recording,
+  violation: ViolationEvidence,
+  { effects }: Turn,
+): Effect | undefined {
+  const events = [...violation.proof, findRepeatedRefusal(recording, violation)];
+  const cited = effects.findLast(({ event }) => events.some((row) => row?.event === event));
+  // The prints of one instant share an ID, so it doesn't say which of them is meant.
+  const isAmbiguous = effects.some((other) => other !== cited && other.event === cited?.event);
+  return cited && isAmbiguous ? { ...cited, own: NO_OWN_CODE } : cited;
+}
+
+/** Lists the turns whose `await` a turn continues from. Given an effect, only its calls count. */
+function listResumedTurns({ turns }: Recording, turn: Turn, effect: Effect | undefined): Turn[] {
+  const resumed = (turn.resumes ?? []).flatMap((index) => turns[index] ?? []);
+  const calls = effect?.own?.calls;
+  return calls
+    ? resumed.filter(({ visits }) => visits.some(({ call }) => calls.includes(call)))
+    : resumed;
+}
+
+/**
  * Sorts all turns by relevance. The turns that the violation cites come first, followed by their
  * causes. Among the cited turns, an exception has priority, then events marked `isFocus`, then the
  * blamed node. The turn that sent a result comes before the one that returned it.
@@ -107,11 +150,11 @@ export function relateTurns(
     add('cited', blamedFirst);
   }
 
-  const resumed = [...related.keys()].flatMap(({ resumes = [] }) => resumes);
-  add(
-    'resumed',
-    resumed.flatMap((index) => recording.turns[index] ?? []),
+  const nearest = [...related.keys()];
+  const resumed = nearest.flatMap((turn) =>
+    listResumedTurns(recording, turn, findRelevantEffect(recording, violation, turn, nearest)),
   );
+  add('resumed', resumed);
   add('sender', [...related.keys()].flatMap(findSender));
   const causes = listCauses(recording, [...related.keys()]);
   add('other', [...causes.filter(isBlamed), ...all.filter(isBlamed), ...causes, ...all]);

@@ -74,8 +74,8 @@ export class TurnList {
     }
     const choose = (turns: Entry, staysPut: boolean): void => {
       for (const [i, title] of titles.entries()) title.ariaPressed = String(entries[i] === turns);
-      const events = new Set(turns.flatMap(({ effects }) => effects.map(({ event }) => event)));
-      const row = { turns, events, waitingNodes: [], earlier: [] };
+      const effects = turns.flatMap((turn) => turn.effects);
+      const row = { turns, effects, waitingNodes: [], earlier: [] };
       this.#panel?.show(recording, row);
       this.#host.editor?.mark(listLineMarks(recording, row, this.#host.lab), files, staysPut);
     };

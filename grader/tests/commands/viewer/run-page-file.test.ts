@@ -41,6 +41,19 @@ test('a page from 1.3.0 keeps its recording', async () => {
   expect(readRunPage(file)?.runs).toEqual([{ ...shown.runs[0], name: 'Shrunk run', recording }]);
 });
 
+test("a page from 3.0.0 doesn't say which code made which of an instant's prints", async () => {
+  const shown = createDocument(new RecordedTrace().start('a'));
+  const print = (event: string) => ({ type: 'say', event });
+  const turns = [{ effects: [print('1 ms')] }, { effects: [print('2 ms'), print('2 ms')] }];
+  const runs = shown.runs.map((run) => ({ ...run, recording: { turns } }));
+  const file = path.join(folder, 'prints.html');
+  fs.writeFileSync(file, await createRunPage('lab1-rpc', { ...shown, runs }));
+  expect(readRunPage(file)?.runs[0].recording.turns).toEqual([
+    turns[0],
+    { effects: [], omittedEffects: 2 },
+  ]);
+});
+
 test('a large run keeps all of its events', async () => {
   const run = new RecordedTrace().start('a');
   const random = createRandom('long', 'noise');

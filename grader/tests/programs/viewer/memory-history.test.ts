@@ -133,6 +133,40 @@ test('two objects with equal contents each have their own line', async () => {
   expect(lines).toEqual([['a.push(1);'], ['b.push(1);']]);
 });
 
+test.each([
+  [
+    'objects with an ID',
+    `let a = [{ seq: 9, clientId: 1 }, { seq: 5, clientId: 2 }, { seq: 1, clientId: 3 }];`,
+    'a = [a[2], { ...a[0], seq: 10 }, { ...a[1], seq: 6 }];',
+    ['createRaft.a[1].seq: 9 → 10', 'createRaft.a[2].seq: 5 → 6'],
+  ],
+  [
+    'objects without one',
+    `let a = [{ who: 'x', seq: 9 }, { who: 'y', seq: 5 }];`,
+    `a = [{ who: 'y', seq: 6 }, { who: 'x', seq: 10 }];`,
+    [
+      'createRaft.a[0].seq: removed, was 9',
+      'createRaft.a[1].seq: removed, was 5',
+      'createRaft.a[0].seq: new, 6',
+      'createRaft.a[1].seq: new, 10',
+    ],
+  ],
+  [
+    'objects that stay in place',
+    'const a = [{ seq: 9 }, { seq: 5 }];',
+    'a[0].seq = 4; a[1].seq = 6;',
+    ['createRaft.a[0].seq: 9 → 4 (decreased)', 'createRaft.a[1].seq: 5 → 6'],
+  ],
+])("an array's items are compared with themselves: %s", async (_, start, write, expected) => {
+  const { viewerState } = await open(start, write);
+  const changes = viewerState.memory.listChanges(goTo(viewerState, 10)).map(describeChange);
+  const isDecrease = (text: string): boolean => text.endsWith('(decreased)');
+  expect(changes.filter(isDecrease)).toEqual(expected.filter(isDecrease));
+  viewerState.followVariable('seq');
+  goTo(viewerState, 10);
+  expect(viewerState.followedChanges.map(describeChange)).toEqual(expected);
+});
+
 const COUNTERS = `let lost = 0;
   let kept = env.disk.load('kept') ?? 0;
   const timer = { ticks: 0 };
@@ -166,6 +200,14 @@ test('a search for a name steps through its changes, in memory and on disk', asy
   ]);
   const [line] = listChangingLines(recording, viewerState.found.changes[0]);
   expect(line.source).toContain('env.disk.save');
+});
+
+test('a change on disk has the line of its save, although memory changed too', async () => {
+  const { viewerState, recording } = await open('let n = 0;', 'n++;\nenv.disk.save({ n });');
+  viewerState.followVariable('n');
+  viewerState.showMoment(viewerState.found.changes.find(({ path }) => path === 'disk.n').moment);
+  const lines = viewerState.followedChanges.flatMap((one) => listChangingLines(recording, one));
+  expect(lines.map(({ source }) => source)).toEqual(['env.disk.save({ n });']);
 });
 
 test('stepping through changes skips the rows that only mention the name', async () => {

@@ -7,12 +7,12 @@ const FILES = ['labs/lab3-raft/raft.ts', 'labs/lab4-kv/replica.ts', 'labs/lab4-k
 test("the editor opens at an effect's innermost stack frame within the graded lab", () => {
   const functions = FILES.map((file) => ({ name: 'f', file, first: 1, lines: ['f();'] }));
   const stack = FILES.map((_, funcIndex) => ({ funcIndex, line: 1 }));
-  const effect = { event: 'e', type: 'save', at: 0, verb: 'saved', text: '', stack };
+  const effect = { event: 'e', type: 'save', at: 0, verb: 'saved', text: '', stack, calls: [] };
   const turns: Turn[] = [{ node: 'n1', at: 0, visits: [], effects: [effect] }];
   const recording = { functions, sites: [], turns, completeFrom: 0, waits: [], isStuck: false };
   const row = {
     turns,
-    events: new Set('e'),
+    effects: [effect],
     waitingNodes: [],
     earlier: [],
   };
@@ -27,7 +27,7 @@ test("a variable's change isn't credited to one of several lines that wrote it",
   const label = (...numbers: number[]): string[] => {
     const lines = numbers.map((line) => ({ funcIndex: 0, line }));
     const followed = [{ path: 'v', before: leaf('"n4"'), after: leaf('"n3"'), lines }];
-    const row = { turns: [], events: new Set(), waitingNodes: [], earlier: [], followed };
+    const row = { turns: [], effects: [], waitingNodes: [], earlier: [], followed };
     return listLineMarks(recording, row, 'lab3').map(({ values }) => values);
   };
   expect(label(2)).toEqual(['v: "n4" → "n3"']);

@@ -97,6 +97,25 @@ test('a comparison opens at the same event, or at the divergence if that is earl
   expect([viewerState.runIndex, wordsOf(viewerState)]).toEqual([0, 'Answer ← s']);
 });
 
+test('coming back from a comparison restores the search, the filter and the event', () => {
+  const main = { ...recordRun(recordExchange()), partings: [{ from: 'Reference', event: 3 }] };
+  const partings = [{ from: 'Whole run', event: 3 }];
+  const reference = { ...recordRun(recordExchange(), 'Reference'), partings };
+  const viewerState = new ViewerState([main, { ...reference, isComparison: true }], countingView);
+  viewerState.setFilter({ ...viewerState.filter, to: 100 });
+  search(viewerState, 'knows', 1);
+  viewerState.showComparison();
+  expect(wordsOf(viewerState)).not.toBe('knows');
+  viewerState.showComparison();
+  const { runIndex, found, filter } = viewerState;
+  expect([runIndex, wordsOf(viewerState), found?.query, filter.to]).toEqual([
+    0,
+    'knows',
+    'knows',
+    100,
+  ]);
+});
+
 test('cards show the state after the selected event, anywhere in a long run', () => {
   const run = new RecordedTrace().start('a');
   for (let i = 1; i < 1000; i++) run.at(i).probe('a', 'acts', null);
