@@ -8,7 +8,7 @@ import {
   listFunctions,
   type ListedFunction,
 } from '../../../engine/parent/evidence/turn-listing.ts';
-import type { Recording, Turn } from '../../../engine/protocol/recording.ts';
+import type { Effect, Recording, Turn } from '../../../engine/protocol/recording.ts';
 import { splitNotes } from './checks/prove-note.ts';
 import type { ShownCall } from './checks/shown-call.ts';
 
@@ -20,7 +20,11 @@ const fromRun = (view: ShownCall['view'], run: FunctionRun): ShownCall => ({
   lines: run.lines.map((line) => ({ ...line, state: 'ran', notes: splitNotes(line.values) })),
 });
 
-const fromListing = ({ file, first, lines }: ListedFunction): ShownCall => ({
+export const fromListing = ({
+  file,
+  first,
+  lines,
+}: Pick<ListedFunction, 'file' | 'first' | 'lines'>): ShownCall => ({
   view: 'listing',
   file: path.basename(file),
   line: first,
@@ -40,3 +44,9 @@ export function listShownCalls(recording: Recording, turn: Turn): ShownCall[] {
     ...listFunctions(recording, turn).map(fromListing),
   ];
 }
+
+/** Lists the code that is shown for one effect of an event, such as a reply or a print. */
+export const listEffectCalls = (recording: Recording, turn: Turn, effect: Effect): ShownCall[] => [
+  ...listFunctionRuns(recording, turn, effect).map((run) => fromRun('quote', run)),
+  ...listFunctions(recording, turn, effect).map(fromListing),
+];

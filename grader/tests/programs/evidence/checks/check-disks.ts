@@ -29,6 +29,20 @@ const splitPath = (path: string): string[] =>
 const readPath = (cells: Plain, keys: readonly string[]): Plain | undefined =>
   keys.reduce(readChild, cells);
 
+/** Rewrites a path into the new cells for the old ones, in which an item may be elsewhere. */
+function findOldPath(keys: readonly string[], oldCells: Plain, cells: Plain): string[] {
+  const oldKeys: string[] = [];
+  for (const [depth, key] of keys.entries()) {
+    const list = readPath(oldCells, oldKeys);
+    const item = readPath(cells, keys.slice(0, depth + 1));
+    const idField = ['id', 'clientId'].find((field) => readChild(item, field) !== undefined) ?? '';
+    const isSame = (old: Plain): boolean => readChild(old, idField) === readChild(item, idField);
+    const index = Array.isArray(list) && idField ? list.findIndex(isSame) : -1;
+    oldKeys.push(index < 0 ? key : String(index));
+  }
+  return oldKeys;
+}
+
 function isCopyOf({ kind, label, children, skipped }: Value, real: Plain | undefined): boolean {
   if (typeof real === 'string' && label.endsWith(`(${real.length} characters)`)) return true;
   if (kind === 'leaf') return label === JSON.stringify(real);
@@ -43,7 +57,7 @@ function findFault(change: Change, oldCells: Plain, cells: Plain) {
   const { path, before, after } = change;
   const text = describeValues(change);
   const keys = splitPath(path);
-  const old = readPath(oldCells, keys);
+  const old = readPath(oldCells, before && after ? findOldPath(keys, oldCells, cells) : keys);
   const now = readPath(cells, keys);
   // A list's items are named by their position, which another item may have had or taken.
   const isItem = Array.isArray(readPath(after ? cells : oldCells, keys.slice(0, -1)));

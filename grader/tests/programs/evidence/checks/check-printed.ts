@@ -1,20 +1,34 @@
 /** Checks a report as it was printed, after its lines were chosen, cut and wrapped. */
-import type { Millis } from '#harness';
+import type { Millis, Proof } from '#harness';
 import type { RunLog } from '../log/run-logger.ts';
 import type { PrintedEvent, PrintedRow } from '../read-printed.ts';
-import { checkCall } from './check-call.ts';
+import { checkCall, isTrue, listEffectSources } from './check-call.ts';
 import { formatPlace, isAmong } from './check-places.ts';
-import { chooseTruest, type Claim } from './claim.ts';
+import type { Claim } from './claim.ts';
 
 export const isSameTime = (a: Millis, b: Millis): boolean => Math.abs(a - b) < 0.0006;
 
-/** All the calls below a heading must be from one event of the node that it names. */
-export function checkPrintedEvent({ at, heading, calls }: PrintedEvent, log: RunLog): Claim[] {
+/**
+ * All the calls below a heading must be from one event of the node that it names. If the proof
+ * cites effects of that event, they must be behind one of those.
+ */
+export function checkPrintedEvent(
+  { at, heading, calls }: PrintedEvent,
+  proof: readonly Proof[],
+  log: RunLog,
+): Claim[] {
   const words = heading.split(/[\s(),:]+/);
+  const cited = proof.flatMap(({ event = '' }) => log.effects.get(event) ?? []);
   const readings = log.turns
     .filter((turn) => isSameTime(turn.at, at) && words.includes(turn.node))
-    .map((turn) => calls.flatMap((call) => checkCall(call, [turn], log)));
-  const claims = chooseTruest(readings);
+    .flatMap(({ steps }) => {
+      const sources = listEffectSources(cited.filter(({ turnSteps }) => turnSteps === steps));
+      // An exception's report also quotes the whole event that wrote a field.
+      const isOfEffect = sources.length > 0 && !heading.includes('Code that wrote');
+      return isOfEffect ? sources : [{ own: steps, all: steps }];
+    })
+    .map((source) => calls.flatMap((call) => checkCall(call, [source], log)));
+  const claims = readings.find(isTrue) ?? readings.at(-1);
   return [
     { kind: 'heading', text: heading, fault: !claims && 'no code ran' },
     ...(claims ?? []),

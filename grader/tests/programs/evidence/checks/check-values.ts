@@ -1,5 +1,5 @@
 /** Checks the values beside a call's lines, and that they belong together. */
-import type { Step } from '../log/frame.ts';
+import { listOwners, type Step } from '../log/frame.ts';
 import { findMethodName, findUser, listAncestors, type Part } from '../log/parts.ts';
 import type { LoggedCall } from './check-lines.ts';
 import type { Claim } from './claim.ts';
@@ -51,6 +51,7 @@ export function checkValues(shown: ShownCall, call: LoggedCall, turn: readonly S
       line,
       own,
       all: turn.filter(isOnLine),
+      counted: turn.filter((step) => isOnLine(step) && listOwners(step.frame).includes(frame)),
       call: steps.filter((step) => step.frame === frame),
     };
     return shownLine.notes

@@ -6,7 +6,3 @@ export type Claim = {
 };
 
 export const listFalse = (claims: readonly Claim[]): Claim[] => claims.filter(({ fault }) => fault);
-
-/** Given one statement's claims under several readings, returns those of the truest reading. */
-export const chooseTruest = (readings: readonly Claim[][]): Claim[] | undefined =>
-  readings.toSorted((a, b) => listFalse(a).length - listFalse(b).length)[0];

@@ -9,6 +9,8 @@ export type LineLog = {
   /** The steps of the parts that begin on the line: in the call that is shown, and in any call. */
   readonly own: readonly Step[];
   readonly all: readonly Step[];
+  /** Like `own`, but in all of the call's iterations. A count is about those. */
+  readonly counted: readonly Step[];
   /** All of the call's steps, without those of its callbacks. */
   readonly call: readonly Step[];
 };
@@ -112,7 +114,7 @@ export const isAboutControl = (note: string): boolean =>
   /^((waits|resumes) here|\d+ times|one of \d+ tests)$/.test(note);
 
 export function proveNote(note: string, log: LineLog): Step[] {
-  const { line, own, all, call } = log;
+  const { line, own, all, counted, call } = log;
   if (!isAboutControl(note)) return proveValue(note, log);
   if (note === 'waits here')
     return call
@@ -121,5 +123,5 @@ export function proveNote(note: string, log: LineLog): Step[] {
   if (note === 'resumes here')
     return call.slice(0, 1).filter((step) => own.includes(step) && isAwait(step.part));
   const count = Number(/\d+/.exec(note)?.[0]);
-  return [...proveCount(count, own), ...(note.endsWith('tests') ? proveCount(count, all) : [])];
+  return [...proveCount(count, counted), ...(note.endsWith('tests') ? proveCount(count, all) : [])];
 }

@@ -3,15 +3,21 @@ import type { Millis, NodeId } from '#harness';
 import { findUser, isShortFunction, isStatement, unwrap, type Part } from './parts.ts';
 import { takeSnapshot, type Snapshot } from './snapshot.ts';
 
-export type Step = {
+/** Where a call is at one moment. */
+export type Position = {
   readonly frame: Frame;
-  readonly part: Part;
-  /** A function is entered, a loop iterates, or a part begins. Only expressions have an end. */
-  readonly phase: 'enter' | 'iterate' | 'begin' | 'end';
   /** What the frame is evaluating, outermost first. */
   readonly open: readonly Part[];
   /** Identifies the current iteration of each loop, and the current call of each short callback. */
   readonly iterations: ReadonlyMap<Part, number>;
+};
+
+export type Step = Position & {
+  readonly part: Part;
+  /** A function is entered, a loop iterates, or a part begins. Only expressions have an end. */
+  readonly phase: 'enter' | 'iterate' | 'begin' | 'end';
+  /** Where the call's callers were when it began, innermost first, if that was in this event. */
+  readonly callers: readonly Position[];
   readonly value?: unknown;
   readonly snapshot?: Snapshot;
   /** The two sides of an operator, and whether they are identical. */
@@ -20,7 +26,12 @@ export type Step = {
   readonly write?: { readonly before: unknown; readonly after: unknown };
 };
 
-export type Wait = { readonly node: NodeId; readonly part: Part; readonly since: Millis };
+export type Wait = {
+  readonly frame: Frame;
+  readonly node: NodeId;
+  readonly part: Part;
+  readonly since: Millis;
+};
 
 /** What the frames of one run share. */
 export type LogState = {
@@ -31,6 +42,8 @@ export type LogState = {
   turn?: { readonly node: NodeId; readonly at: Millis; readonly steps?: Step[] } | undefined;
   /** The frame that logged last. */
   frame?: Frame;
+  /** The calls that have neither ended nor reached an `await`, outermost first. */
+  running: Frame[];
 };
 
 /** One call of a function, or the top level of the files. */
@@ -44,12 +57,26 @@ export class Frame {
   readonly #state: LogState;
   readonly #lastValues = new Map<Part | undefined, unknown>();
   #iterations: ReadonlyMap<Part, number> = new Map();
+  #start: { readonly turn: LogState['turn']; readonly callers: readonly Position[] } | undefined;
 
   constructor(state: LogState, func?: Part, outer?: Frame) {
     this.#state = state;
     this.func = func;
     this.outer = outer;
     this.outerOpen = outer?.open;
+  }
+
+  get #callers(): readonly Position[] {
+    return this.#start && this.#start.turn === this.#state.turn ? this.#start.callers : [];
+  }
+
+  /** Lists where this call is now, and then where its callers were. */
+  listPositions(): Position[] {
+    return [{ frame: this, open: this.open, iterations: this.#iterations }, ...this.#callers];
+  }
+
+  #stop(): void {
+    this.#state.running = this.#state.running.filter((frame) => frame !== this);
   }
 
   #findPart(id: number): Part {
@@ -60,9 +87,9 @@ export class Frame {
     const state = this.#state;
     state.frame = this;
     state.waits.delete(this);
-    const { open } = this;
-    const iterations = this.#iterations;
-    state.turn?.steps?.push({ frame: this, part, phase, open, iterations, ...describe?.() });
+    if (this.func && !state.running.includes(this)) state.running.push(this);
+    const position = { frame: this, open: this.open, iterations: this.#iterations };
+    state.turn?.steps?.push({ ...position, part, phase, callers: this.#callers, ...describe?.() });
   }
 
   /** If the call goes on although its `await` hasn't ended, the promise was rejected. */
@@ -78,6 +105,8 @@ export class Frame {
   enter(id: number, args: Readonly<Record<string, unknown>>): Frame {
     const func = this.#findPart(id);
     const frame = new Frame(this.#state, func, this);
+    const { turn, running } = this.#state;
+    if (turn?.steps) frame.#start = { turn, callers: running.at(-1)?.listPositions() ?? [] };
     if (isShortFunction(func)) frame.#countIteration(func, this.#iterations);
     if (this.#state.turn?.steps)
       for (const [name, value] of Object.entries(args)) frame.args.set(name, takeSnapshot(value));
@@ -87,6 +116,7 @@ export class Frame {
 
   leave(): void {
     this.#noteRejection();
+    this.#stop();
   }
 
   beginIteration(id: number): void {
@@ -122,12 +152,20 @@ export class Frame {
 
     const { turn, waits } = this.#state;
     const user = findUser(part);
-    if (turn && user?.node.type === 'AwaitExpression')
-      waits.set(this, { node: turn.node, part: user, since: turn.at });
+    if (turn && user?.node.type === 'AwaitExpression') {
+      waits.set(this, { frame: this, node: turn.node, part: user, since: turn.at });
+      this.#stop();
+    }
     return value;
   }
 
   endWrite<T>(part: Part, before: unknown, value: T, after: unknown): T {
     return this.end(part, value, { write: { before, after } });
   }
+}
+
+/** Lists the calls as whose part a frame may be shown. A short callback goes with its creator. */
+export function listOwners(frame: Frame | undefined): Frame[] {
+  if (!frame?.func) return [];
+  return [frame, ...(isShortFunction(frame.func) ? listOwners(frame.outer) : [])];
 }
