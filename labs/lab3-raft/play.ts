@@ -14,6 +14,8 @@ import { lateReplies } from './plays/late-reply.ts';
 import { liars } from './plays/liar.ts';
 import { lives } from './plays/lives.ts';
 import { logs } from './plays/logs.ts';
+import { returningServers } from './plays/returning-server.ts';
+import { membershipPlays } from './plays/two-changes.ts';
 
 /** The plays, in the order that the `next:` line suggests them. */
 export const plays: readonly Play[] = [
@@ -28,4 +30,6 @@ export const plays: readonly Play[] = [
   ...holes,
   ...replicas,
   ...liars,
+  ...returningServers,
+  ...membershipPlays,
 ];
