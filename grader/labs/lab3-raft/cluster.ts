@@ -3,6 +3,7 @@ import type { NodeId, Plain } from '#harness';
 import type { ClusterLab } from '../../kit/cluster-lab.ts';
 import { crashTest, createWaitingBoot } from './crash-test.ts';
 import type { NodeOptions } from './story/boot.ts';
+import { HAND_OVER_KEY, handOver, surviveUnwrittenTransfer } from './story/hand-over.ts';
 import { createServerView } from './story/server-view.ts';
 
 export const cluster: ClusterLab = {
@@ -11,12 +12,15 @@ export const cluster: ClusterLab = {
     const servers: readonly NodeId[] = Array.from({ length: count }, (_, i) => `n${i + 1}`);
     return new Map(servers.map((node): [NodeId, Plain] => [node, { servers }]));
   },
-  createBoot: createWaitingBoot,
+  createBoot: (program, role) => surviveUnwrittenTransfer(createWaitingBoot(program, role)),
   createView: (_, role) => createServerView('servers', (role as unknown as NodeOptions).servers),
   hasFixedDiskFormat: true,
   partsToStart: ['A'],
   partsToServe: ['B'],
-  async runDemo({ invoke, sleep, show }, roles) {
+  describeKeys: () => `${HAND_OVER_KEY} transfer leadership to the next server (step E2)`,
+  async runDemo(user, roles) {
+    const { invoke, sleep, show, onKey } = user;
+    onKey(async (key) => (key === HAND_OVER_KEY ? handOver(user, [...roles.keys()]) : undefined));
     show('Five times a second, a command is proposed to every server. Leaders accept it.');
     for (let n = 1; ; n++) {
       await sleep(200);
@@ -24,6 +28,10 @@ export const cluster: ClusterLab = {
       for (const node of roles.keys()) void invoke(node, 'propose', `command ${n}`);
     }
   },
-  isAnswer: ({ value }) => value !== null,
+  isAnswer: ({ method, value }) => method === 'propose' && value !== null,
+  guarantee: {
+    sentence: 'every command that a server has applied keeps its index, on all servers',
+    rules: ['state-machine-safety'],
+  },
   crashTest,
 };

@@ -92,6 +92,4 @@ export const crashTest: CrashTest = {
   servers: SERVERS,
   roles: new Map(SERVERS.map((server): [NodeId, Plain] => [server, { servers: SERVERS }])),
   createClient: (cluster) => new RaftClient(cluster),
-  guarantee: 'every command that a server has applied keeps its index, on all servers',
-  guaranteeRules: ['state-machine-safety'],
 };

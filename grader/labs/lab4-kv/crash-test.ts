@@ -1,7 +1,6 @@
 /** Configures the crash test for the key-value store. */
 import type { NodeId, Plain } from '#harness';
 import type { CrashTest } from '../../kit/cluster-lab.ts';
-import { HISTORY_RULES } from './rules/history/explain-violation.ts';
 import type { NodeOptions } from './story/boot.ts';
 import { StoreClient } from './story/crash-test-client.ts';
 
@@ -22,6 +21,4 @@ export const crashTest: CrashTest = {
   servers: SERVERS,
   workers: CLERKS,
   createClient: (cluster) => new StoreClient(cluster, CLIENT, KEYS),
-  guarantee: 'the history is linearizable',
-  guaranteeRules: HISTORY_RULES,
 };

@@ -107,6 +107,8 @@ export const cluster: ClusterLab = {
   createView: createReplicaView,
   partsToStart: ['A', 'B'],
   partsToServe: ['A', 'B'],
+  // The demo's calls belong to no session.
+  skipsRule: ({ id }) => id === 'session-goes-forward' || id === 'causes-first',
   describeKeys: ({ size }) =>
     `at n1: a add   r remove   s set the colour   c count   at n${size}: A R S C`,
   async runDemo(user, roles) {

@@ -23,7 +23,7 @@ export type StoppedRun = {
 
 /** Checks a run while showing progress. `signal` skips the rest of the check. */
 export async function checkRun(
-  { lab, clusterLab, unwrittenStep }: ClusterPlan,
+  { lab, clusterLab, unwrittenStep, part }: ClusterPlan,
   { folder, nodes, until = Infinity }: StoppedRun,
   signal = new AbortController().signal,
 ): Promise<Verdict> {
@@ -41,7 +41,11 @@ export async function checkRun(
   onProgress(0);
   try {
     const events = readRun(folder, nodes, { until, onProgress });
-    return await judgeRun(await loadKit(lab.id), clusterLab, events, { unwrittenStep, signal });
+    return await judgeRun(await loadKit(lab.id), clusterLab, events, {
+      unwrittenStep,
+      part,
+      signal,
+    });
   } finally {
     if (canRewriteLine) process.stdout.write(CLEAR_LINE);
   }
@@ -62,14 +66,14 @@ export type VerdictReport = {
  * count as a failure.
  */
 export async function showVerdict(
-  { lab, clusterLab, unwrittenStep }: ClusterPlan,
+  { lab, clusterLab, unwrittenStep, part }: ClusterPlan,
   verdict: Verdict,
   { command, title, showsGuarantee, isShown = false }: VerdictReport,
 ): Promise<boolean> {
   const style = detectStyle();
   const print = createPrinter(style);
   const kit = await loadKit(lab.id);
-  const guarantee = showsGuarantee ? clusterLab.crashTest?.guarantee : undefined;
+  const guarantee = showsGuarantee ? clusterLab.guarantee?.sentence : undefined;
   print(...verdictLines(verdict, guarantee, kit.rules, style));
   const { lost, broken, later, end } = verdict;
   const isUnfinished = lab.parts.some(
@@ -81,6 +85,10 @@ export async function showVerdict(
       'fault that only a later part handles, such as a restart, try again after that part.';
     print(...wrapText(caveat, style.width));
   }
+  const from = kit.rules.rules.find(({ id }) => id === broken?.violation.rule)?.from ?? '';
+  // A challenge runs as soon as its first step is written. Its later steps have no `todo`.
+  if (from.charAt(0) === part && Number(from.slice(1)) > 1 && !hasIndependentParts(lab))
+    print(...wrapText(`That rule applies from step ${from} on.`, style.width));
   const findings = {
     ...(lost && { 'The wrong result': lost }),
     ...(broken && { 'The first broken rule': broken }),

@@ -13,6 +13,15 @@ test('every written key is listed once, however many follow it', () => {
   expect(listWrittenKeys(events)).toEqual(['old', ...later]);
 });
 
+test('the keys that a transaction writes are listed', () => {
+  const operations = [
+    { op: 'get', key: 'read' },
+    { op: 'cas', key: 'written' },
+  ];
+  const event = { type: 'invoke', method: 'transact', args: [0, operations, {}] };
+  expect(listWrittenKeys([event as unknown as TraceEvent])).toEqual(['written']);
+});
+
 test('reading goes on for as long as answers keep coming', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());

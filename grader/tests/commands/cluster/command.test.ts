@@ -80,6 +80,31 @@ test.skipIf(!canSeeProcesses)(
   },
 );
 
+test('in Lab 3, a key hands over leadership to the next running server', async () => {
+  const command = startCommand('lab3', '--solution', '--nodes', '5', '--slower', '5');
+  const leader = Number((await command.find(/n(\d): leader/))[1]);
+  const [next, successor] = [(leader % 5) + 1, ((leader + 1) % 5) + 1];
+  command.child.stdin.write(String(next));
+  await command.find(new RegExp(`n${next}: down`));
+  command.child.stdin.write('t');
+  const [sentence] = await command.find(/^n\d was asked .*/m);
+  expect(sentence).toContain(`n${leader} was asked to hand over to n${successor}, which now leads`);
+  await command.find(new RegExp(`n${successor}: leader`));
+  const { code, verdict } = await command.quit();
+  expect(verdict).toMatch(/✓ All \d+ safety rules hold/);
+  expect(code).toBe(0);
+});
+
+test('before step E2, that key says what is missing, and stops no server', async () => {
+  const entry = 'grader/labs/lab3-raft/starting-points/e1-no-challenges.ts';
+  const command = startCommand('lab3', '--entry', entry, '--slower', '5');
+  await command.find(/: leader/);
+  command.child.stdin.write('t');
+  await command.find(/needs transferLeadership, which you write in step E2/);
+  expect((await command.quit()).code).toBe(0);
+  expect(command.out).not.toContain('down');
+});
+
 test('in Lab 6, both sides of a partition accept writes and merge them when it heals', async () => {
   const command = startCommand('lab6', '--solution');
   const press = async (keys: string, ...lines: string[]): Promise<void> => {
@@ -132,6 +157,10 @@ test('prints an error if the lab is unimplemented or has no cluster mode', async
   expect(skeleton.out).toMatch(
     /^Your Lab 3 can't run yet: step A1 is not implemented \(.*:\d+\)\./,
   );
+  const entry = 'grader/labs/lab5-sharding/starting-points/d1-no-transactions.ts';
+  const withoutPartD = startCommand('lab5d', '--entry', entry);
+  expect(await withoutPartD.closed).toEqual([2, null]);
+  expect(withoutPartD.out).toMatch(/^Your Lab 5 can't run yet: step D1 is not implemented\./);
   const first = startCommand('lab1');
   await first.closed;
   expect(first.out).toBe(

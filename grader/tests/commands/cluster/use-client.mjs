@@ -33,10 +33,27 @@ const replies = [
   await call('exists', [text, none]),
   await call('del', [text, none]),
 ];
-const transaction = client.multi().set(batch, '1').exec();
-const isRefused = await transaction.then(
-  () => false,
-  () => true,
-);
-console.log(JSON.stringify({ replies, isRefused, written: await call('get', batch) }));
+
+/** Runs a block that has watched a key. `meanwhile` may write the key. */
+async function runWatched(meanwhile) {
+  await client.watch(count);
+  await meanwhile();
+  // If the key has changed, redis throws a WatchError, and ioredis returns null.
+  const block = client.multi().incr(count).get(batch);
+  return block.exec().catch((error) => error.constructor.name);
+}
+
+async function useTransactions() {
+  const [ann, eve] = [`ann:${name}`, `eve:${name}`];
+  return [
+    await client.multi().set(batch, '1').exec(),
+    await call('mSet', { [ann]: '100', [eve]: '100' }),
+    await client.multi().decr(ann).incr(eve).get(ann).exec(),
+    await runWatched(() => call('get', count)),
+    await runWatched(() => call('set', count, '5')),
+  ];
+}
+
+const transactions = await useTransactions().catch((error) => error.message);
+console.log(JSON.stringify({ replies, transactions, written: await call('get', batch) }));
 await client.quit();

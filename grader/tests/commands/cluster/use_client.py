@@ -28,6 +28,29 @@ replies = [
     client.exists(text, none),
     client.delete(text, none),
 ]
-is_refused = find_error(client.pipeline().set(batch, 1).execute) is not None
-result = {'replies': replies, 'isRefused': is_refused, 'written': client.get(batch)}
+
+
+def run_watched(meanwhile):
+    """Runs a block that has watched a key. `meanwhile` may write the key."""
+    with client.pipeline() as pipeline:
+        pipeline.watch(count)
+        meanwhile()
+        pipeline.multi()
+        try:
+            return pipeline.incr(count).get(batch).execute()
+        except redis.WatchError:
+            return 'WatchError'
+
+
+try:
+    transactions = [
+        client.pipeline().set(batch, 1).execute(),
+        client.mset({'ann:python': 100, 'eve:python': 100}),
+        client.pipeline().decr('ann:python').incr('eve:python').get('ann:python').execute(),
+        run_watched(lambda: client.get(count)),
+        run_watched(lambda: client.set(count, 5)),
+    ]
+except redis.ResponseError as error:
+    transactions = str(error)
+result = {'replies': replies, 'transactions': transactions, 'written': client.get(batch)}
 print(json.dumps(result, default=bytes.decode))
