@@ -74,6 +74,20 @@ test('a passing report has no command that needs the salt or the temporary folde
   expect(text).not.toContain('npm run replay');
 });
 
+test("a report has the student's code for each of two bugs", async () => {
+  const top = makeFolder({
+    'in/ada/client.ts': THROWER,
+    'in/ada/server.ts': "export const createServer = () => { throw new Error('nor this'); };",
+  });
+  const reports = path.join(top, 'reports');
+  await runClass(top, { seeds: 1, salt: SALT, runTasks: 'really', reports });
+  const text = readAll(reports)['ada/lab1.txt'];
+  const quoted = text
+    .split(/^Failure \d of/m)
+    .map((part) => /Code that threw.*\n.*\/(\w+\.ts)/.exec(part)?.[1]);
+  expect(quoted).toEqual(expect.arrayContaining(['client.ts', 'server.ts']));
+});
+
 test('a report omits everything that the suite hides', async () => {
   const top = makeFolder({ 'in/ada/client.ts': THROWER });
   const [suites, reports] = [path.join(top, 'exam'), path.join(top, 'reports')];
