@@ -21,7 +21,7 @@ const PROGRAMS = {
   ...ENDINGS,
   loops: `${HOOK} while (number > 0);`,
   loopsAsync: `${HOOK} void (async () => { for (;;) await 0; })();`,
-  leaks: `${HOOK} for (const kept: number[][] = []; ; ) kept.push(Array<number>(1e5).fill(number));`,
+  leaks: `${HOOK} for (const all: number[][] = []; ; ) all.push(Array<number>(1e5).fill(number));`,
   isSlow: `${HOOK} for (let i = 0; i < 3e6; i++) Math.sqrt(i);`,
   doesNotBuild: 'const number = (;',
 };

@@ -1,12 +1,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { expect, onTestFinished } from 'vitest';
+import { assert, onTestFinished, vi } from 'vitest';
 import { parseTarget } from '../../../cli/args/targets.ts';
 import { ROOT } from '../../../course/paths.ts';
 import { findSkeleton } from '../../../course/skeletons.ts';
 import { buildAnswerFiles, findAnswer } from '../../../programs/answers/find-answer.ts';
 import { editSource } from '../../../tools/edit-source.ts';
 import { hasTmux, TmuxTerminal } from '../../../tools/tmux-terminal.ts';
+import { WAIT_TIMEOUT } from '../../../tools/vitest/test-timeout.ts';
 import { reportMissingTool } from '../missing-tool.ts';
 import { WITHOUT_CERTIFICATES } from '../quick-start.ts';
 import { Course } from './bad-input/course.ts';
@@ -16,6 +17,8 @@ if (LACKS_TERMINAL) reportMissingTool('The tests in a terminal', 'tmux is not in
 
 /** The last line of a session that has nothing left to do. */
 export const IDLE = /Each save grades .*$/;
+
+const waitFor = <T>(check: () => T): Promise<T> => vi.waitFor(check, WAIT_TIMEOUT);
 
 /** A copy of the course with its notes, whose commands run in a real terminal. */
 export class StudentCourse extends Course {
@@ -55,21 +58,17 @@ export class StudentCourse extends Course {
     onTestFinished(() => terminal[Symbol.asyncDispose]());
     return Object.assign(terminal, {
       /** Waits until the screen has all of these, and returns it. */
-      async see(...patterns: (string | RegExp)[]) {
-        let screen = '';
-        const findMissing = () => {
-          screen = terminal.readScreen();
+      see(...patterns: (string | RegExp)[]) {
+        return waitFor(() => {
+          const screen = terminal.readScreen();
           const missing = patterns.find((pattern) =>
             typeof pattern === 'string' ? !screen.includes(pattern) : !pattern.test(screen),
           );
-          return missing && `${missing} is not on this screen:\n${screen}`;
-        };
-        await expect.poll(findMissing).toBeUndefined();
-        return screen;
+          assert(!missing, `${missing} is not on this screen:\n${screen}`);
+          return screen;
+        });
       },
-      async waitForEnd() {
-        await expect.poll(() => terminal.hasEnded).toBe(true);
-      },
+      waitForEnd: () => waitFor(() => assert(terminal.hasEnded, 'The command is still running.')),
     });
   }
 }

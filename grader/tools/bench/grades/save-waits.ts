@@ -10,7 +10,7 @@ import { editSource } from '../../edit-source.ts';
 import { TmuxTerminal } from '../../tmux-terminal.ts';
 import { CourseCopy } from './course-copy.ts';
 
-/** What the student saves: a bug a second after a pass, an edit that doesn't fix it, and the fix. */
+/** What the student saves: a bug just after a pass, an edit that doesn't fix it, and the fix. */
 export const MOMENTS = ['new', 'again', 'fixed'] as const;
 export type Moment = (typeof MOMENTS)[number];
 export type Waits = Record<Moment, number>;

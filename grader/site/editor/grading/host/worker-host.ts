@@ -101,7 +101,7 @@ class WorkerHost implements Host {
     else if (answer.type === 'looping')
       this.#settle({ ...this.#toHang(answer.alarm), isAtLoop: true });
     else if (answer.type === 'too-long') this.#stop({ kind: 'too-long', ...NOWHERE });
-    else this.#settle({ kind: 'broken', error: answer.error });
+    else if (answer.type === 'broken') this.#settle({ kind: 'broken', error: answer.error });
   }
 
   addProcessorTime(ms: number): void {
