@@ -17,8 +17,9 @@ const readLab1 = (archive: string): [string, Buffer][] =>
     .filter(([file]) => file.startsWith('labs/lab1-rpc/'))
     .map(([file, bytes]) => [file, Buffer.from(bytes)]);
 
-async function readCourse(archive: string): Promise<Files> {
-  const entries = await unpackTar(gunzipSync(readArchive(archive)[COURSE_ARCHIVE] ?? ''));
+/** Unpacks a workspace's course, along with the packages that it bundles. */
+export async function unpackCourse(archive: Uint8Array): Promise<Files> {
+  const entries = await unpackTar(gunzipSync(archive));
   return new Map(
     entries.map(({ header, data }) => [
       path.posix.relative('package', header.name),
@@ -26,6 +27,9 @@ async function readCourse(archive: string): Promise<Files> {
     ]),
   );
 }
+
+const readCourse = (archive: string): Promise<Files> =>
+  unpackCourse(readArchive(archive)[COURSE_ARCHIVE]);
 
 /** Returns the files of a newly recorded handout, without what its workspace has too. */
 export async function omitSharedFiles(release: string): Promise<Record<string, Uint8Array>> {
