@@ -50,6 +50,23 @@ test('a canceled task leaves its host running, and the next grade is unaffected'
   expect(start).not.toHaveBeenCalled();
 });
 
+test('a host is replaced after 100 programs, so that a long session stops growing', async () => {
+  const ownPool = await openOneHost(lab);
+  const run = vi.spyOn(HostProcess.prototype, 'run');
+  onTestFinished(() => {
+    run.mockRestore();
+    ownPool.workers.end();
+  });
+  await finishGrade(grade({ ...OPTIONS, entry: solutionEntry(lab), seeds: 1 }, ownPool));
+  const [code, task] = run.mock.calls[0];
+
+  for (let save = 1; save <= 120; save++) {
+    const outcome = await ownPool.workers.run({ code: `${code}\n// ${save}` }, task);
+    expect(outcome.kind).toBe('result');
+  }
+  expect(new Set(run.mock.contexts).size).toBe(2);
+});
+
 test('a saved failure is explained before any scenario runs, unless it is fixed', async () => {
   const first = await gradeAndListEvents({ entry: BUGGY });
   const program = { lab, entry: BUGGY, base: undefined };
