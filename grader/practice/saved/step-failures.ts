@@ -7,11 +7,18 @@ import { writeFileAtomic } from '../../util/write-file-atomic.ts';
 import type { GradeReport } from './grade-reports.ts';
 import { parseStoredJson, prepareToOverwrite, readStored } from './stored-file.ts';
 
+const ProofRowSchema = z.object({
+  at: z.number(),
+  node: z.string(),
+  text: z.string(),
+  place: z.string().optional(),
+});
+
 const FailureSchema = z.object({
   step: z.string(),
   scenario: z.string(),
   text: z.string().optional(),
-  proof: z.array(z.object({ at: z.number(), node: z.string(), text: z.string() })).readonly(),
+  proof: z.array(ProofRowSchema).readonly(),
   replay: z.string().optional(),
 });
 export type StepFailure = z.infer<typeof FailureSchema>;
