@@ -1,6 +1,7 @@
 /** Chooses the event that is selected when a failing run is opened. */
 import type { TraceEvent } from '#harness';
 import { nameEvent } from '../../../labs/harness/world/trace.ts';
+import { isUntraced } from '../../engine/parent/evidence/own-code.ts';
 import { relateTurns } from '../../engine/parent/evidence/related-turns.ts';
 import type { Turn } from '../../engine/protocol/recording.ts';
 import type { RecordedRun } from '../run-document.ts';
@@ -44,7 +45,10 @@ export function findStartMoment(
   );
   for (const turn of [...quotedTurns, ...related.slice(0, MAX_RELATED_TURNS)]) {
     const own = listTurnMoments(history, turn).filter((moment) => isShown(eventAt(moment)));
-    if (own.length > 0) return own.findLast((moment) => cited.includes(moment)) ?? own[0];
+    const untraced = turn.effects.filter(isUntraced).map(({ event }) => event);
+    const isCitedWithCode = (moment: number): boolean =>
+      cited.includes(moment) && !untraced.includes(nameEvent(eventAt(moment)));
+    if (own.length > 0) return own.findLast(isCitedWithCode) ?? own[0];
   }
   return cited.findLast(
     (moment) => moments[moment] && findNodeOf(eventAt(moment)) === violation.node,

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../util/group-by.ts';
 import {
   OTHER_CALLS,
+  type Effect,
   type OwnCode,
   type Recording,
   type SiteVisit,
@@ -10,6 +11,9 @@ import {
 
 /** Stands for an effect that wasn't recorded, so that no call is known to be behind it. */
 export const NO_OWN_CODE: OwnCode = { calls: [], loops: [] };
+
+/** Whether no call is known to be behind an effect, as when a callback resolves a promise. */
+export const isUntraced = ({ own }: Effect): boolean => own?.calls.length === 0;
 
 export const findFuncIndex = ({ sites }: Recording, { site }: SiteVisit): number =>
   sites[site]?.funcIndex ?? -1;

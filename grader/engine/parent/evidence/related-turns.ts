@@ -7,7 +7,7 @@ import {
   type Recording,
   type Turn,
 } from '../../protocol/recording.ts';
-import { NO_OWN_CODE } from './own-code.ts';
+import { isUntraced, NO_OWN_CODE } from './own-code.ts';
 import { findStalledTurns, isStall } from './stalled-turns.ts';
 
 /**
@@ -81,13 +81,20 @@ export function findRelevantEffect(
   return undefined;
 }
 
+/**
+ * Finds the last of a turn's effects that the violation cites. If it also cites the event that
+ * began the turn, all of the code ran for that, and an untraced effect mustn't hide it.
+ */
 export function findCitedEffect(
   recording: Recording,
   violation: ViolationEvidence,
-  { effects }: Turn,
+  { cause, effects }: Turn,
 ): Effect | undefined {
   const events = [...violation.proof, findRepeatedRefusal(recording, violation)];
-  const cited = effects.findLast(({ event }) => events.some((row) => row?.event === event));
+  const isCited = ({ event }: { readonly event: string }): boolean =>
+    events.some((row) => row?.event === event);
+  const isCauseCited = cause !== undefined && isCited(cause);
+  const cited = effects.filter(isCited).findLast((one) => !(isCauseCited && isUntraced(one)));
   // The prints of one instant share an ID, so it doesn't say which of them is meant.
   const isAmbiguous = effects.some((other) => other !== cited && other.event === cited?.event);
   return cited && isAmbiguous ? { ...cited, own: NO_OWN_CODE } : cited;
