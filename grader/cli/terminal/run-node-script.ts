@@ -12,22 +12,18 @@ export const VITEST = path.join(packageFolder('vitest'), 'vitest.mjs');
  */
 export const canonicalizePath = (file: string): string => fs.realpathSync.native(file);
 
-function createEnvironment(variables: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+function createEnvironment(variables: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv {
   const isPiped = !process.stdout.isTTY && process.env['FORCE_COLOR'] === undefined;
   // vitest uses colors even when its output is piped.
   return { ...(isPiped && { NO_COLOR: '1' }), ...process.env, ...variables };
 }
 
 /** Runs a Node script in this terminal, and resolves to its exit code. */
-export function runNodeScript(
-  script: string,
-  args: readonly string[],
-  variables: NodeJS.ProcessEnv = {},
-): Promise<number> {
+export function runNodeScript(script: string, args: readonly string[]): Promise<number> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [canonicalizePath(script), ...args], {
       cwd: canonicalizePath(WORKSPACE),
-      env: createEnvironment(variables),
+      env: createEnvironment(),
       stdio: 'inherit',
     });
     child.on('error', reject);

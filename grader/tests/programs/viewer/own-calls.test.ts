@@ -10,7 +10,6 @@ import { listLineMarks } from '../../../viewer/run/line-marks.ts';
 import { chooseCode } from '../../../viewer/run/row-code.ts';
 import { NO_FILTER } from '../../../viewer/run/run-model.ts';
 import { createSharedFolder } from '../../support/temp-folder.ts';
-import { isTested } from '../../support/tested-labs.ts';
 import { openOwnRun } from '../../support/viewer/own-run.ts';
 
 const folder = createSharedFolder('own-calls-');
@@ -57,7 +56,7 @@ const PROGRAMS = [
 const readSerials = (notes: readonly string[]): string[] =>
   notes.flatMap((note) => /\bserial = ([^;]*)/.exec(note)?.[1] ?? []);
 
-describe.each(PROGRAMS.filter(({ lab }) => isTested(lab)))('in $name', (program) => {
+describe.each(PROGRAMS)('in $name', (program) => {
   test("each print's row has the values of that print", async () => {
     const lab = findLab(program.lab);
     const answer = Object.fromEntries(buildProgramAfter(lab, program.step));
