@@ -28,8 +28,8 @@ const WrittenPart = z.strictObject({
   /** Scenario IDs, in the order in which they are run and reported. */
   scenarios: z.array(z.string()),
   /**
-   * IDs of scenarios that are worth no points, because programs that followed an earlier release's
-   * assignment may fail them. The second look and `soak` run them, but grading never does.
+   * IDs of scenarios that are worth no points, such as new checks that haven't been soaked yet.
+   * The second look and `soak` run them, but grading never does.
    */
   unscored: z.array(z.string()).default([]),
   /** The numbers of this part's questions in notes/questions.md, which are consecutive. */
