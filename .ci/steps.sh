@@ -10,8 +10,10 @@ if [ -f "$cafile" ]; then
 fi
 passed=0
 failed=0
-reports=$(mktemp -d)
-trap 'rm -rf "$reports"' EXIT
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+# The folder for vitest's reports.
+reports=$scratch
 trap 'exit 130' INT
 
 # Usage: step NAME COMMAND...
@@ -32,7 +34,7 @@ step() {
 # that have this tag.
 test_step() {
   local results counts tests_passed tests_failed failed_before=$failed
-  results=$reports/$1.json
+  results=$reports/$1-$(date +%s).json
   step "$@" ${tag:+"--tagsFilter=$tag"} --reporter=default --reporter=json "--outputFile.json=$results"
   counts=$(node .ci/count-tests.mjs "$results" ${tag:+"$tag"})
   read -r tests_passed tests_failed <<<"${counts:-0 1}"
