@@ -59,7 +59,9 @@ async function checkRun(viewer, name: string, events: readonly TraceEvent[]): Pr
   const { proof } = events.findLast(({ type }) => type === 'violation');
   for (const { at, text } of proof)
     expect(await search(`${at.toFixed(3)} ${text}`)).toContain(at.toFixed(3));
-  for (const { at, node } of events.filter(({ type }) => type === 'crash').slice(0, 5))
+  const crashes = events.filter(({ type }) => type === 'crash');
+  expect(crashes).not.toEqual([]);
+  for (const { at, node } of crashes.slice(0, 5))
     expect(await search(`${at.toFixed(3)} ${node} crashes`)).toContain(`${at.toFixed(3)} ms`);
 
   const restarts = listRestarts(events).filter(({ node }) => !node.startsWith('d'));
