@@ -20,7 +20,7 @@ const ESSENTIALS: Readonly<Record<string, string>> = {
   MapReduceStory: `startJob workers isMapping isRunning mappedInputs untilOrDone isDone untilDone
     finishJob`,
   RaftStory: `startServers waitForLeader makeLeader otherServers propose waitForApply commit crash
-    restart healCluster`,
+    restart nemesis healCluster`,
   KvStory: `startServers startClients waitForLeader put append get waitForProgress crash restart
     settle`,
   ShardStory: 'startCluster startClients join leave move map put get waitForProgress settle',
