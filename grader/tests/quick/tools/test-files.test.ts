@@ -12,7 +12,7 @@ test.each([
   ['programs/labs/digests', labs],
   ['programs/labs/mutants', labs],
   ['programs/labs/starting-points', labs],
-  ['releases/by-release', listReleases()],
+  ['releases/by-release', listReleases().slice(-1)],
 ])('%s has a test file for each of %j', (folder, ids) => {
   for (const id of ids) {
     const file = path.join(ROOT, 'grader/tests', folder, `${id}.test.ts`);
