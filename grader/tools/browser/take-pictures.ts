@@ -1,5 +1,5 @@
 /**
- * Regenerates every picture in `docs/pictures/`. Needs Chromium and pngquant.
+ * Regenerates every picture in `docs/pictures/`. Needs Chromium, pngquant, tmux and aha.
  *
  *     npx tsx grader/tools/browser/take-pictures.ts
  */
@@ -12,6 +12,7 @@ import { buildPrograms, readAnswers } from '../../programs/answers/answers.ts';
 import { ROOT } from '../../course/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 import { nameByHandPage, serveByHand } from '../../site/editor/build/by-hand-site.ts';
+import { captureSession } from './capture-session.ts';
 import { launchChromium, type Browser } from './chromium.ts';
 import { readSolution } from './read-solution.ts';
 import { editSources } from '../edit-source.ts';
@@ -94,6 +95,14 @@ async function takeBoardPicture(browser: Browser): Promise<void> {
   }
 }
 
+async function takeSessionPicture(browser: Browser): Promise<void> {
+  const style = `width: 100ch; padding: 16px; font: 15px/1.3 'DejaVu Sans Mono', monospace;
+    color: #e6e6e6; background: #16181d`;
+  const page = await browser.newPage();
+  await page.setContent(`<pre style="${style}">${await captureSession()}</pre>`);
+  savePicture('session', await page.locator('pre').screenshot());
+}
+
 async function takeSitePictures(browser: Browser, folder: string): Promise<void> {
   runCommand(['notes', '--out', folder], 0);
   const site = pathToFileURL(folder).href;
@@ -109,6 +118,7 @@ const browser = await launchChromium();
 if (typeof browser === 'string') throw new Error(`No picture was taken: ${browser}.`);
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'pictures-'));
 try {
+  await takeSessionPicture(browser);
   await takeBoardPicture(browser);
   await takeRunPictures(browser, path.join(folder, 'raft'));
   await takeSitePictures(browser, path.join(folder, 'site'));
