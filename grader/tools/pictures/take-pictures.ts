@@ -1,7 +1,7 @@
 /**
  * Regenerates every picture in `docs/pictures/`. Needs Chromium, pngquant, tmux and aha.
  *
- *     npx tsx grader/tools/browser/take-pictures.ts
+ *     npx tsx grader/tools/pictures/take-pictures.ts
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -13,8 +13,8 @@ import { ROOT } from '../../course/paths.ts';
 import { findLab } from '../../labs/run-scenario.ts';
 import { nameByHandPage, serveByHand } from '../../site/editor/build/by-hand-site.ts';
 import { captureSession } from './capture-session.ts';
-import { launchChromium, type Browser } from './chromium.ts';
-import { readSolution } from './read-solution.ts';
+import { launchChromium, type Browser } from '../browser/chromium.ts';
+import { readSolution } from '../browser/read-solution.ts';
 import { editSources } from '../edit-source.ts';
 
 function runCommand(args: readonly string[], expectedStatus: number): void {
