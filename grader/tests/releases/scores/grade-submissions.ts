@@ -1,22 +1,24 @@
 /**
- * Usage: grade-submissions.ts COURSE LAB PLAN
+ * Usage: grade-submissions.ts COURSE LAB FOLDER
  * Grades submissions with the engine in COURSE as `class` does: with a salt, on the default number
  * of seeds, and without a cache. Unlike `class`, it reuses its hosts, which saves most of the time.
  * Prints each submission's verdict and points by scenario.
  */
 import fs from 'node:fs';
+import path from 'node:path';
 import type { SuitePool } from '../../../engine/parent/grade.ts';
 import type { Lab } from '../../../kit/manifest.ts';
-import type { PlannedSubmission } from './write-submissions.ts';
+import type { PlannedSubmission } from './grade-plan.ts';
 import { importFrom } from './import-from.ts';
 
-const [course, labId, plan] = process.argv.slice(2);
+const [course, labId, top] = process.argv.slice(2);
 const load = (file: string) => importFrom(course, file);
 const { LABS } = await load('labs/index.ts');
 const { finishGrade, grade, openLabPool } = await load('engine/parent/grade.ts');
 const { loadSuite, openSuitePool } = await load('suites/load-suite.ts');
 
-const submissions: PlannedSubmission[] = JSON.parse(fs.readFileSync(plan, 'utf8'));
+const plan = fs.readFileSync(path.join(top, 'submissions.json'), 'utf8');
+const submissions: PlannedSubmission[] = JSON.parse(plan);
 const results: Record<string, string> = {};
 
 async function record(
@@ -25,7 +27,7 @@ async function record(
   pool: SuitePool,
   only?: string[],
 ): Promise<void> {
-  const options = { target: { lab }, entry, only, salt: 'official' };
+  const options = { target: { lab }, entry: path.join(top, entry), only, salt: 'official' };
   const { rows, buildErrors } = await finishGrade(grade(options, pool));
   if (buildErrors && !mayNotBuild)
     throw new Error(`${name} doesn't build in ${course}: ${buildErrors}`);
@@ -44,7 +46,7 @@ for (const submission of submissions.filter(({ steps }) => steps.length > 0)) {
 builtIn.workers.end();
 
 for (const folder of new Set(submissions.flatMap(({ suite }) => suite ?? []))) {
-  const custom = await loadSuite(folder, LABS);
+  const custom = await loadSuite(path.join(top, folder), LABS);
   const pool: SuitePool = openSuitePool(custom, 1);
   // Auditing the suite for nondeterminism starts new hosts each time, so do it only once.
   const unaudited = { ...pool, openAuditor: undefined };

@@ -1,6 +1,6 @@
 /**
- * Usage: write-submissions.ts CHECKOUT RELEASE LAB FOLDER
- * Writes a lab's submissions, made from a release's own programs, and prints how to grade them.
+ * Usage: plan-submissions.ts CHECKOUT LAB
+ * Makes a lab's submissions from a release's own programs, and prints them as a `GradingPlan`.
  * CHECKOUT is a temporary checkout of that release.
  */
 import fs from 'node:fs';
@@ -8,23 +8,14 @@ import path from 'node:path';
 import type { Lab } from '../../../kit/manifest.ts';
 import { editSources } from '../../../tools/edit-source.ts';
 import { readExtensibleProgram, type ProgramEdit } from '../../support/extensible-program.ts';
-import { unpackRelease } from '../../support/releases/recording.ts';
+import { listFiles } from '../../support/releases/recording.ts';
 import { importFrom } from './import-from.ts';
-
-export type PlannedSubmission = {
-  readonly name: string;
-  readonly entry: string;
-  /** The steps whose built-in scenarios to run. */
-  readonly steps: readonly string[];
-  /** The folder of a custom suite to run too. */
-  readonly suite: string | undefined;
-  readonly mayNotBuild?: boolean;
-};
+import { RECORDING_FOLDER, type GradingPlan, type PlannedSubmission } from './grade-plan.ts';
 
 type Files = Record<string, string>;
 type Edit = { step?: string; mistake?: string; choice?: string; from: string | RegExp; to: string };
 
-const [checkout, release, labId, folder] = process.argv.slice(2);
+const [checkout, labId] = process.argv.slice(2);
 const load = (file: string) => importFrom(checkout, file);
 const { findLab } = await load('labs/run-scenario.ts');
 const { buildProgramAfter, readAnswers } = await load('programs/answers/answers.ts');
@@ -45,16 +36,19 @@ async function readEdits(): Promise<Edit[]> {
   return (await load(`${tests}/shared-tests.ts`)).edits;
 }
 
+const plannedFiles: Files = {};
+const planned: PlannedSubmission[] = [];
+
 /** These suites leave the verdict to the final check. Some name too early a step, on purpose. */
 function copySuite(): string | undefined {
   const original = path.join(import.meta.dirname, 'suites', labId);
   if (!fs.existsSync(original)) return undefined;
-  fs.cpSync(original, path.join(folder, 'suite'), { recursive: true });
-  return path.join(folder, 'suite');
+  for (const file of listFiles(original, ''))
+    plannedFiles[`suite/${file}`] = fs.readFileSync(path.join(original, file), 'utf8');
+  return 'suite';
 }
 
 const suite = copySuite();
-const planned: PlannedSubmission[] = [];
 
 function add(
   name: string,
@@ -62,14 +56,11 @@ function add(
   labs: Record<string, Files>,
   mayNotBuild = false,
 ): void {
-  const top = path.join(folder, String(planned.length));
-  for (const [id, files] of Object.entries(labs)) {
-    const labFolder = path.join(top, findLab(id).folder);
-    fs.mkdirSync(labFolder, { recursive: true });
+  const top = String(planned.length);
+  for (const [id, files] of Object.entries(labs))
     for (const [file, text] of Object.entries(files))
-      fs.writeFileSync(path.join(labFolder, file), text);
-  }
-  planned.push({ name, entry: path.join(top, lab.folder, 'index.ts'), steps, suite, mayNotBuild });
+      plannedFiles[`${top}/${findLab(id).folder}/${file}`] = text;
+  planned.push({ name, entry: `${top}/${lab.folder}/index.ts`, steps, suite, mayNotBuild });
 }
 
 function addAnswers(edits: readonly Edit[]): void {
@@ -128,13 +119,11 @@ function addExtensiblePrograms(): void {
 }
 
 function addRecordedSuite(): void {
-  const top = path.join(folder, 'recorded');
-  unpackRelease(release, top);
   planned.push({
     name: 'the solution, on copies of its scenarios',
-    entry: path.join(top, 'labs', lab.folder, 'index.ts'),
+    entry: `${RECORDING_FOLDER}/labs/${lab.folder}/index.ts`,
     steps: [],
-    suite: path.join(top, `released/scenarios-${labId}`),
+    suite: `${RECORDING_FOLDER}/released/scenarios-${labId}`,
   });
 }
 
@@ -142,4 +131,4 @@ addAnswers(await readEdits());
 if (lab.lower.length > 0) addOwnLowerLabs();
 if (lab.lower.length > 0) addExtensiblePrograms();
 addRecordedSuite();
-console.log(JSON.stringify(planned));
+console.log(JSON.stringify({ files: plannedFiles, submissions: planned } satisfies GradingPlan));
