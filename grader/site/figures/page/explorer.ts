@@ -18,11 +18,14 @@ import {
 import { formatChange } from '../run/run-link.ts';
 import type { FigureRun } from '../run/run-play.ts';
 import type { Scene } from '../run/scene.ts';
+import { createLinkButton } from './link-button.ts';
 import { createLegend, Picture, type Offer, type PictureOffers } from './picture.ts';
 
 export type ExplorerActions = {
   move(move: (viewerState: ViewerState) => void): void;
   change(changes: RunChanges): void;
+  /** Returns the URL that opens this figure's run with these changes. */
+  createLink(changes: RunChanges): string;
 };
 
 /** How much one click delays a message (`DELAY`) or extends the run (`LONGER`). */
@@ -182,15 +185,7 @@ export class Explorer {
       ...list.map((one) => undo(describeChange(one), removeChange(this.#shown, one))),
       ...(seed === undefined ? [] : [undo(`seed ${seed}`, unseeded)]),
       ...(longer === 0 ? [] : [undo(`${longer} ms more`, { ...this.#shown, longer: 0 })]),
-      html('li', {}, this.#createLink()),
+      html('li', {}, createLinkButton(this.#actions.createLink(this.#shown))),
     ];
-  }
-
-  /** Creates the "Copy link" button. The page's URL already encodes the changes. */
-  #createLink(): HTMLElement {
-    const copy = button('Copy link', () => {
-      void navigator.clipboard.writeText(location.href).then(() => (copy.textContent = 'Copied'));
-    });
-    return copy;
   }
 }

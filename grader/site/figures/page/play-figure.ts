@@ -107,6 +107,7 @@ export class PlayFigure {
     this.#explorer = new Explorer(lab.view, {
       move: (move) => this.#move(move),
       change: (next) => void this.#change(next),
+      createLink: (shown) => this.#createLink(shown),
     });
     const { view } = place;
     this.#explorer.element.open = view?.isExplorerOpen ?? isChanged(changes);
@@ -198,9 +199,13 @@ export class PlayFigure {
     this.#viewerState = this.#read(Infinity);
     this.#viewerState.isPastShown = isPastShown;
     this.#viewerState.select(row);
-    const link = formatLink({ lab: this.#lab.id, story: this.#play.id, changes });
-    history.replaceState(history.state, '', link);
+    history.replaceState(history.state, '', this.#createLink(changes));
     this.#update();
+  }
+
+  #createLink(changes: RunChanges): string {
+    const fragment = formatLink({ lab: this.#lab.id, story: this.#play.id, changes });
+    return new URL(fragment, location.href).href;
   }
 
   #move(move: Move): void {

@@ -1,5 +1,6 @@
 /** The UI for playing one level: the cluster diagram, the controls, and the narration and hints. */
 import { button, html, moveFocus } from '../../../viewer/page/dom.ts';
+import { createLinkButton } from '../../figures/page/link-button.ts';
 import { createLegend, Picture, type Offer } from '../../figures/page/picture.ts';
 import { prefersReducedMotion } from '../../figures/page/ring.ts';
 import { countSteps, type Level } from '../level.ts';
@@ -18,14 +19,7 @@ import { narrate } from '../run/narrate.ts';
 import { formatKey, Offers, type MoveOffer } from '../run/offers.ts';
 import { findOpponent, type Programs } from '../run/opponents.ts';
 import { playGame, type Position } from '../run/play-game.ts';
-import {
-  celebrate,
-  createCopyButton,
-  createHint,
-  createLabLink,
-  createOutcome,
-  createSteps,
-} from './outcome.ts';
+import { celebrate, createHint, createLabLink, createOutcome, createSteps } from './outcome.ts';
 
 export type LevelContext = {
   readonly levels: readonly Level[];
@@ -140,7 +134,7 @@ export class LevelView {
     const hadFocus = this.#element.contains(document.activeElement);
     this.#next.disabled = !this.#ahead && !offers.canAdvance;
     this.#back.disabled = this.#again.disabled = game.now === 0;
-    const share = createCopyButton(this.#context.createLink(level, game));
+    const share = createLinkButton(this.#context.createLink(level, game));
     // A link always opens the program that has the bug.
     share.disabled = game.now === 0 || this.#isCorrect;
     this.#find('share').replaceChildren(share);

@@ -1,5 +1,6 @@
 /** Renders a level's progress checklist, hint and final result. */
 import { button, html, unseen } from '../../../viewer/page/dom.ts';
+import { createLinkButton } from '../../figures/page/link-button.ts';
 import { FLIGHT_MS } from '../../figures/page/ring.ts';
 import { LAB_OF, type Level, type Step } from '../level.ts';
 import { readSolution } from '../run/game-link.ts';
@@ -48,25 +49,6 @@ export type Ending = {
   retry(): void;
 };
 
-export function createCopyButton(link: string): HTMLButtonElement {
-  const copy = button('Copy link', async () => {
-    try {
-      await navigator.clipboard.writeText(link);
-      copy.textContent = 'Copied';
-    } catch {
-      // The clipboard API is unavailable over plain HTTP, so let the player copy the link by hand.
-      const field = html('input', {
-        value: link,
-        readonly: true,
-        'aria-label': 'Link to this game',
-      });
-      copy.replaceWith(field);
-      field.select();
-    }
-  });
-  return copy;
-}
-
 export function createOutcome(level: Level, ending: Ending): HTMLElement[] {
   const { harm, moves, isOwn, link, nextLink, compare, retry } = ending;
   const best = readSolution(level).moves.length;
@@ -90,7 +72,7 @@ export function createOutcome(level: Level, ending: Ending): HTMLElement[] {
       { class: 'actions' },
       ...(nextLink ? [html('a', { class: 'onward', href: nextLink }, 'Next level')] : []),
       ...(harm ? [button('Same moves, correct program', compare)] : []),
-      harm && isOwn ? createCopyButton(link) : button('Play it yourself', retry),
+      harm && isOwn ? createLinkButton(link) : button('Play it yourself', retry),
     ),
   ];
 }

@@ -135,8 +135,10 @@ test.each([1280, 390])(
   },
 );
 
-test('each figure keeps its changes, although the URL has only the last', async () => {
-  const { tab, figure: first } = await openFigure('18-replicated-kv.html', 'asked-twice');
+test('each figure keeps its changes and its link, although the URL has only the last', async () => {
+  const permissions = ['clipboard-read', 'clipboard-write'];
+  const note = '18-replicated-kv.html';
+  const { tab, figure: first } = await openFigure(note, 'asked-twice', { permissions });
   const second = await showFigure(tab, 'lease');
   for (const figure of [first, second]) {
     await figure.locator('.continue').click();
@@ -146,6 +148,11 @@ test('each figure keeps its changes, although the URL has only the last', async 
     await figure.getByLabel('Previous event').click();
   }
   expect(tab.url()).toContain('#run=lab4+lease');
+  await first.getByText('Copy link').click();
+  await first.getByText('Copied').waitFor();
+  expect(await tab.evaluate('navigator.clipboard.readText()')).toBe(
+    tab.url().replace('+lease', '+asked-twice'),
+  );
   await expectToReturn(tab, () => Promise.all([first, second].map(readFigure)));
 });
 
