@@ -3,13 +3,14 @@
  * only a distance from the top, which is wrong once the figures and folds above have changed size.
  */
 
-/** A block of the page, and how far its top is below the top of the window. */
-type Place = { readonly block: number; readonly top: number };
+/** The name of a block, and how far its top is below the top of the window. */
+type Place = { readonly block: string; readonly top: number };
 
-/** What `history.state` holds. Elements are identified by their order in the static HTML. */
+/** What `history.state` holds. */
 type Visit = {
-  readonly place: Place;
-  readonly openFolds: readonly boolean[];
+  /** The block at the top of the window, and then its heading, in case the block disappears. */
+  readonly places: readonly Place[];
+  readonly openFolds: Readonly<Record<string, boolean>>;
   /** The open folds of worked answers, by name, because some aren't in the static HTML. */
   readonly openAnswers: readonly string[];
   /** Each figure's `data-view`, in which it records what it shows. Keyed by `data-figure`. */
@@ -20,34 +21,57 @@ type Visit = {
 const SAVE_DELAY_MS = 200;
 
 const CLOSED_FOLD = 'details:not([open])';
+const HEADING = 'h1, h2, h3, h4';
+
+/** How many characters of an element's text go into its name. */
+const NAME_LENGTH = 60;
 
 const findAll = <E extends HTMLElement>(selector: string): E[] => [
   ...document.querySelectorAll<E>(`main :is(${selector})`),
 ];
 const readVisit = (): Partial<Visit> => (history.state as Visit | null) ?? {};
 
-/** A figure is in a closed fold until it becomes interactive. */
-const measureTop = (block: HTMLElement): number =>
-  (block.closest(CLOSED_FOLD) ?? block).getBoundingClientRect().top;
+/**
+ * Names elements by the start of their text in the static HTML. Their positions wouldn't do, since
+ * a served page reloads when a grade or an edit adds or removes elements.
+ */
+function nameElements<E extends HTMLElement>(elements: readonly E[]): Map<string, E> {
+  const named = new Map<string, E>();
+  const counts = new Map<string, number>();
+  for (const element of elements) {
+    const text = element.textContent.trim().slice(0, NAME_LENGTH);
+    const count = counts.get(text) ?? 0;
+    counts.set(text, count + 1);
+    named.set(`${count} ${text}`, element);
+  }
+  return named;
+}
+
+/** Returns the element that takes up a block's space. A figure is folded until it's interactive. */
+const findBox = (block: HTMLElement): HTMLElement => block.closest(CLOSED_FOLD) ?? block;
+
+const measureTop = (block: HTMLElement): number => findBox(block).getBoundingClientRect().top;
 
 export class PlaceKeeper {
-  readonly #folds = findAll<HTMLDetailsElement>('details');
+  readonly #folds = nameElements(findAll<HTMLDetailsElement>('details'));
   /** An interactive figure replaces its own contents, and the setup above it. */
-  readonly #blocks = findAll('h1, h2, h3, h4, p, li, pre, tr, figure').filter(
-    (block) => !block.matches('figure *, .setup, .setup *'),
+  readonly #blocks = nameElements(
+    findAll(`${HEADING}, p, li, pre, tr, figure`).filter(
+      (block) => !block.matches('figure *, .setup, .setup *'),
+    ),
   );
   readonly #figures = findAll('figure.run');
   /** The answers' folds that were open on the last visit, and haven't been downloaded yet. */
   readonly #awaitedAnswers = new Set(readVisit().openAnswers);
   /** The place to hold on to while the page grows, until the reader takes over. */
-  #held: Place | undefined;
+  #held: readonly Place[] | undefined;
   #expected = { y: 0, height: 0 };
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** Call this before any figure becomes interactive. */
   start(): void {
-    const { openFolds = [], views = {} } = readVisit();
-    for (const [i, fold] of this.#folds.entries()) fold.open = openFolds[i] ?? fold.open;
+    const { openFolds = {}, views = {} } = readVisit();
+    for (const [name, fold] of this.#folds) fold.open = openFolds[name] ?? fold.open;
     this.reopenAnswers(document.body);
     for (const { dataset } of this.#figures) {
       const view = views[dataset['figure'] ?? ''];
@@ -83,15 +107,15 @@ export class PlaceKeeper {
     this.#saveSoon();
   }
 
-  #findPlace(): Place {
-    const tops = this.#blocks.map((block) =>
-      block.offsetHeight > 0 && !block.closest(CLOSED_FOLD) ? measureTop(block) : Infinity,
+  #findPlaces(): Place[] {
+    const shown = [...this.#blocks].filter(
+      ([, block]) => block.offsetHeight > 0 && !block.closest(CLOSED_FOLD),
     );
-    const block = Math.max(
-      0,
-      tops.findLastIndex((top) => top <= 0),
-    );
-    return { block, top: tops[block] ?? 0 };
+    const above = shown.filter(([, block], i) => i === 0 || measureTop(block) <= 0);
+    const chosen = [above.at(-1), above.findLast(([, block]) => block.matches(HEADING))];
+    return chosen
+      .filter((entry) => entry !== undefined)
+      .map(([name, block]) => ({ block: name, top: measureTop(block) }));
   }
 
   #save(): void {
@@ -99,8 +123,8 @@ export class PlaceKeeper {
       ({ dataset }) => dataset['answer'] ?? [],
     );
     const visit: Visit = {
-      place: this.#held ?? this.#findPlace(),
-      openFolds: this.#folds.map(({ open }) => open),
+      places: this.#held ?? this.#findPlaces(),
+      openFolds: Object.fromEntries([...this.#folds].map(([name, { open }]) => [name, open])),
       openAnswers: [...answers, ...this.#awaitedAnswers],
       views: Object.fromEntries(
         this.#figures.map(({ dataset }) => [dataset['figure'] ?? '', dataset['view']]),
@@ -116,15 +140,18 @@ export class PlaceKeeper {
   }
 
   #returnToPlace(): void {
-    const block = this.#held && this.#blocks[this.#held.block];
-    if (!this.#held || !block) return;
-    scrollBy(0, measureTop(block) - this.#held.top);
-    this.#expected = { y: scrollY, height: document.documentElement.scrollHeight };
+    for (const { block: name, top } of this.#held ?? []) {
+      const block = this.#blocks.get(name);
+      if (!block || findBox(block).offsetHeight === 0) continue;
+      scrollBy(0, measureTop(block) - top);
+      this.#expected = { y: scrollY, height: document.documentElement.scrollHeight };
+      return;
+    }
   }
 
   #followHistory(): void {
     clearTimeout(this.#timer);
-    this.#held = readVisit().place;
+    this.#held = readVisit().places;
     // This tells a figure not to scroll to the run that the URL names.
     document.documentElement.toggleAttribute('data-restored', this.#held !== undefined);
     this.#returnToPlace();

@@ -59,6 +59,27 @@ test("a step's report stays on the front page when another step is graded", asyn
   expect(fs.existsSync(course.path('.grades/lab1.failures.json'))).toBe(false);
 });
 
+test.each([1280, 390])(
+  "at %i px, the front page stays in place when a failed step's report disappears",
+  async (width) => {
+    course.write(CLIENT, CLIENT_THAT_BREAKS_A1);
+    await course.run(['grade', 'lab1a1']);
+    await expect.poll(readFrontPage).toContain('lab1-A1-report');
+    const profile = await openProfile(browser, { viewport: { width, height: 500 } });
+    const tab = await profile.openTab(url);
+    await tab.click('.failure summary');
+    await tab.$eval('#lab1-A1-report li', (event) => event.scrollIntoView());
+    const measureTop = async () => (await tab.locator('h3#lab1').boundingBox()).y;
+    const top = await measureTop();
+
+    course.write(CLIENT, CORRECT_CLIENT);
+    await course.run(['grade', 'lab1a1']);
+    await tab.waitForSelector('#lab1-A1-report', { state: 'detached' });
+    await tab.waitForSelector('.game[data-now]');
+    expect(Math.abs((await measureTop()) - top)).toBeLessThan(2);
+  },
+);
+
 test("a lab's figures are built only for a page that shows them", async () => {
   // Building Lab 2's figures then prints an error.
   course.write('labs/lab2-mapreduce/plays/scaling.ts', 'let numbers = ;');
