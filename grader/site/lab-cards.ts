@@ -1,7 +1,8 @@
 /** Renders the front page's lab cards, with the student's progress from `.grades/`. */
-import type { Part } from '../labs/index.ts';
+import type { Lab, Part } from '../labs/index.ts';
 import { readCostPlot, renderCostPlot } from './cost-plot.ts';
 import { readSource, type Chapter, type SitePage } from './course.ts';
+import { readOwnFiles } from './editor/build/read-editor-data.ts';
 import { html, type Html } from './html.ts';
 import { pointsOf, type LabProgress, type Progress } from '../practice/read-progress.ts';
 import { STEP_STYLES } from './page/step-styles.ts';
@@ -41,7 +42,7 @@ function renderPoints(one: LabProgress): Html | undefined {
   const whole = points >= all ? 'complete' : 'all started parts complete';
   const where = next ? `at step ${next.id}` : isComplete ? whole : 'not graded since your edit';
   return html`<p class="points">
-    ${points} of ${all} points, ${where}
+    Your code in <code>labs/</code>: ${points} of ${all} points, ${where}
     <progress value="${points}" max="${all}" aria-label="Points for ${lab.title}"></progress>
   </p>`;
 }
@@ -56,13 +57,29 @@ function findSummary(folder: string): string | undefined {
     ?.replace(/^.(.*)$/, (all, rest) => `${all[0]?.toUpperCase()}${rest}.`);
 }
 
+/**
+ * Renders a card's links, with the main one first.
+ * @param hasWork whether `labs/` has the student's code, which the editor wouldn't show
+ */
+function renderDoors({ id }: Lab, pages: readonly SitePage[], hasWork: boolean): Html {
+  const editorFile = findLabPage(pages, id, 'editor')?.file;
+  const noteFile = findLabPage(pages, id, 'note')?.file;
+  const editor = editorFile && html`<a class="editor" href="${editorFile}">Open the editor</a>`;
+  const assignment = html`<a href="${id}.html">Assignment</a>`;
+  return html`<p class="doors">
+    ${hasWork ? html`${assignment} ${editor}` : html`${editor} ${assignment}`}
+    ${noteFile && html`<a href="${noteFile}">First note</a>`}
+  </p>`;
+}
+
 async function renderCard(one: LabProgress, { pages }: Chapter): Promise<Html> {
   const { lab } = one;
   const buildError = renderBuildError(one);
   const isStarted =
     one.points > 0 || one.status.startedParts.length > 0 || buildError !== undefined;
   const plot = isStarted ? await readCostPlot(lab) : undefined;
-  const note = findLabPage(pages, lab.id, 'note');
+  // A static site's progress has no time, and must show nothing from `labs/`.
+  const hasWork = one.time !== undefined && readOwnFiles(lab).length > 0;
   const editor = findLabPage(pages, lab.id, 'editor');
   const outline = JSON.stringify({ folder: lab.folder, elective: lab.elective, parts: lab.parts });
   return html`<section
@@ -70,6 +87,7 @@ async function renderCard(one: LabProgress, { pages }: Chapter): Promise<Html> {
     data-lab="${lab.id}"
     data-outline="${editor && outline}"
     data-time="${one.time ?? 0}"
+    data-has-work="${String(hasWork)}"
   >
     <h3 id="${lab.id}">
       <small>Lab ${lab.id.slice(3)}${lab.elective ? ', an elective' : ''}</small> ${lab.title}
@@ -79,15 +97,10 @@ async function renderCard(one: LabProgress, { pages }: Chapter): Promise<Html> {
       ${lab.parts.map((part) => renderPart(part, one, pages))}
     </ul>
     <div class="standing">
-      ${renderPoints(one)} ${one.time ? html`<p><small>Your code in labs/</small></p>` : undefined}
-      ${buildError} ${await renderFailureFolds(one)}
+      ${renderPoints(one)} ${buildError} ${await renderFailureFolds(one)}
       ${plot?.own.length ? renderCostPlot(plot) : undefined}
     </div>
-    <p class="doors">
-      ${editor && html`<a class="editor" href="${editor.file}">Open the editor</a>`}
-      <a href="${lab.id}.html">Assignment</a>
-      ${note && html`<a href="${note.file}">First note</a>`}
-    </p>
+    ${renderDoors(lab, pages, hasWork)}
   </section>`;
 }
 

@@ -36,7 +36,7 @@ const storage = {
 };
 
 function readCard(card: HTMLElement): Card {
-  const { lab: id = '', outline = '' } = card.dataset;
+  const { lab: id = '', outline = '', hasWork } = card.dataset;
   const history = readHistory(storage, { id });
   // The editor stores the list of outdated steps, because computing it requires the current code.
   const outdatedSteps = storage.get(`old:${id}`)?.split(' ') ?? Object.keys(history.steps);
@@ -48,8 +48,10 @@ function readCard(card: HTMLElement): Card {
   });
   const isStarted = status.startedParts.length > 0;
   const points = isStarted ? describePoints(lab, history) : '';
-  const time = Number(history.time) || Number(isStarted);
   const { buildError } = history;
+  // A grade of the editor's skeleton must not hide the student's work in `labs/`.
+  const isIgnored = !isStarted && buildError === undefined && hasWork === 'true';
+  const time = isIgnored ? 0 : Number(history.time) || Number(isStarted);
   return { card, status, points, buildError, isTaken: !lab.elective || isStarted, time };
 }
 
@@ -70,7 +72,8 @@ function createBuildError(error: string): HTMLElement {
 
 /** Replaces the progress of the code in `labs/`, which is a different program. */
 function showInCard({ card, status, points, buildError }: Card): void {
-  card.classList.toggle('started', status.startedParts.length > 0 || buildError !== undefined);
+  const isStarted = status.startedParts.length > 0 || buildError !== undefined;
+  card.classList.toggle('started', isStarted);
   for (const { id, state } of status.steps) {
     const link = card.querySelector<HTMLAnchorElement>(`[data-step="${id}"]`);
     if (!link) continue;
@@ -83,7 +86,10 @@ function showInCard({ card, status, points, buildError }: Card): void {
   summary.className = 'points';
   summary.textContent = `Your code in the editor${points && `: ${points}`}`;
   const failure = buildError === undefined ? [] : [createBuildError(buildError)];
-  card.querySelector('.standing')?.replaceChildren(summary, ...failure);
+  card.querySelector('.standing')?.replaceChildren(...(isStarted ? [summary] : []), ...failure);
+  const editor = card.querySelector('a.editor');
+  // The first link is the main one. Moving a link takes the focus away from it.
+  if (editor?.previousElementSibling) editor.parentElement?.prepend(editor);
 }
 
 function invite({ card, status }: Card): void {

@@ -31,6 +31,32 @@ const [url] = /http:\S+\//.exec(output);
 
 const readFrontPage = async (): Promise<string> => (await fetch(url)).text();
 
+test("a lab's card has no caption until there is progress, and leads to the work", async () => {
+  await course.run(['grade', 'lab1a1']);
+  await expect.poll(readFrontPage).toContain('Continue with Lab 1');
+  const { openTab } = await openProfile(browser);
+  const tab = await openTab(url);
+  const readCard = () =>
+    tab.locator('[data-lab=lab1] :is(.standing, .doors > :first-child)').allInnerTexts();
+  const gradeInEditor = async (steps: object): Promise<void> => {
+    const history = JSON.stringify({ steps, time: Date.now() });
+    await tab.evaluate(`localStorage['partial-failure:history:lab1'] = '${history}'`);
+    await tab.reload();
+  };
+  expect(await readCard()).toEqual(['', 'Open the editor']);
+  await gradeInEditor({});
+  expect(await readCard()).toEqual(['', 'Open the editor']);
+
+  course.write(CLIENT, CORRECT_CLIENT);
+  await tab.waitForSelector('[data-lab=lab1] .doors > [href="lab1.html"]:first-child');
+  await course.run(['grade', 'lab1a1']);
+  await tab.waitForSelector('[data-lab=lab1] .points');
+  await gradeInEditor({});
+  expect(await readCard()).toEqual([expect.stringMatching(/^Your code in labs/), 'Assignment']);
+  await gradeInEditor({ A1: 'complete' });
+  expect(await readCard()).toEqual(['Your code in the editor', 'Open the editor']);
+});
+
 test('the front page shows a grade that ends before its first poll', async () => {
   const tab = await (await openProfile(browser)).openTab(`${url}notes.html`);
   const { promise: isGraded, resolve } = deferred<void>();
