@@ -20,9 +20,9 @@ const listBoldWords = ({ children }: Token): string[] =>
     all[i - 1]?.type === 'strong_open' ? wordsOf(word) : [],
   );
 
-/** Code spells a two-word term as one, such as `commitIndex` for "commit index". */
+/** Code spells two words as one: `commitIndex` for "commit index", and `lab3` for "Lab 3". */
 const listIdentifiers = (heading: string): string[] =>
-  /^[a-z]+ [a-z]+$/.test(heading) ? [heading.replace(' ', '')] : [];
+  /^[a-z]+ [a-z]+$|^Lab \d(?=:)/.exec(heading)?.map((words) => words.replace(' ', '')) ?? [];
 
 type Section = Omit<SearchSection, 'id' | 'href' | 'page' | 'role'> & { readonly anchor: string };
 

@@ -41,19 +41,32 @@ const MISSING_WORD_WEIGHT = 0.6;
 /** A reader who searches for a term usually wants it explained. */
 const ROLE_WEIGHTS = { explains: 1, other: 0.8, uses: 0.15 } as const;
 
-/** Stems blur "reliable" and "reliability", so favor a section that defines exactly the query. */
-function weighName({ heading, terms }: SearchSection, query: string): number {
+/** Stems blur "reliable" and "reliability", so favor a section that the query names. */
+function weighName({ heading, page, terms }: SearchSection, query: string): number {
   const join = (text: string): string => ` ${listWords(text).join(' ').toLowerCase()} `;
   const typed = join(query);
   if (join(heading) === typed) return 4;
+  if (heading === page && join(page).startsWith(typed)) return 4;
   return join(terms).includes(typed) ? 2 : 1;
 }
 
-/** A reader who types a whole command or a rule's ID wants that, however common its words are. */
-function isNamedBy(query: string, { href, ruleIds }: SearchSection): boolean {
+/** A reader who types a command, a lab or a rule's ID wants that, however common its words are. */
+function isNamedBy(query: string, { href, heading, page, ruleIds }: SearchSection): boolean {
   const typed = query.trim().toLowerCase();
   const [, command] = /^npm run ([\w-]+)/.exec(typed) ?? [];
-  return command ? href === `commands.html#${command}` : (ruleIds?.includes(typed) ?? false);
+  if (command) return href === `commands.html#${command}`;
+  const [, lab] = /^lab ?(\d)$/.exec(typed) ?? [];
+  if (lab) return href.startsWith(`lab${lab}.html#`) && heading === page;
+  return ruleIds?.includes(typed) ?? false;
+}
+
+/** Several labs may have a rule with the same ID. All but the best match go after other results. */
+function demoteRepeatedRules(results: readonly SearchResult[]): SearchResult[] {
+  const rules = results.filter(({ section }) => section.ruleIds);
+  const isRepeat = ({ section }: SearchResult): boolean =>
+    section.ruleIds !== undefined &&
+    section !== rules.find((rule) => rule.section.heading === section.heading)?.section;
+  return [...results.filter((result) => !isRepeat(result)), ...results.filter(isRepeat)];
 }
 
 /** The page handles keys after indexing this many sections, so that typing stays responsive. */
@@ -110,6 +123,7 @@ export async function createSearch(
       return { section, missing, weight, isMatch: (word: string) => terms.includes(stem(word)) };
     });
     const rank = ({ section }: SearchResult): number => Number(isNamedBy(query, section));
-    return results.toSorted((a, b) => rank(b) - rank(a) || b.weight - a.weight);
+    const ranked = results.toSorted((a, b) => rank(b) - rank(a) || b.weight - a.weight);
+    return demoteRepeatedRules(ranked);
   };
 }

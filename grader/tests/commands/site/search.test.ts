@@ -67,6 +67,9 @@ test.each([
   ['commitIndex', /^(12|glossary)/],
   ['Figure 8', /^12#figure-8/],
   ['raft/one-vote', /^lab3#one-vote/],
+  ['Lab 3', /^lab3.html#lab-3/],
+  ['lab5', /^lab5.html#lab-5/],
+  ['install', /^workspace.html#install/],
 ])('the first result for "%s" explains it', (query, place) => {
   expect(listTopFive(query)[0]).toMatch(place);
 });
@@ -87,7 +90,8 @@ test('the first result for the ID of any rule is a rule with that ID', async () 
   expect(ids.filter((id) => !isFirst(id))).toEqual([]);
 });
 
-test("a word that is also a rule's ID is explained right after the rules", () => {
-  const others = listTopFive('linearizable').filter((href) => !/^lab\d#linearizable$/.test(href));
-  expect(others[0]).toMatch(/^(17|glossary)/);
+test("a word that is also a rule's ID is explained right after one copy of the rule", () => {
+  const [first, second] = listTopFive('linearizable');
+  expect(first).toMatch(/^lab\d#linearizable$/);
+  expect(second).toMatch(/^(17|glossary)/);
 });
