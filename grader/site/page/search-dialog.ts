@@ -9,6 +9,10 @@ const FAILED =
 const isTyping = ({ target }: Event): boolean =>
   target instanceof Element && target.matches('input, textarea, select, [contenteditable]');
 
+/** Whether a key would change the query, if the box had the focus. */
+const isEditingKey = ({ key, ctrlKey, metaKey }: KeyboardEvent): boolean =>
+  key === 'Backspace' || (key.length === 1 && !ctrlKey && !metaKey);
+
 export function enableSearch(button: HTMLButtonElement, dialog: HTMLDialogElement): void {
   const input = dialog.querySelector('input') as HTMLInputElement;
   const status = dialog.querySelector('.found') as HTMLElement;
@@ -52,10 +56,12 @@ export function enableSearch(button: HTMLButtonElement, dialog: HTMLDialogElemen
 
   input.addEventListener('input', () => void showResults());
   dialog.addEventListener('keydown', (event) => void move(event));
-  // Close the dialog when the backdrop or a result is clicked. A result that links to the current
-  // page doesn't trigger a page load, so the dialog would otherwise stay open.
+  results.addEventListener('keydown', (event) => isEditingKey(event) && input.focus());
+  // Close the dialog when the backdrop, the button or a result is clicked. A result that links to
+  // the current page doesn't trigger a page load, so the dialog would otherwise stay open.
   dialog.addEventListener('click', ({ target }) => {
-    if (target === dialog || (target instanceof Element && target.closest('a'))) dialog.close();
+    const isControl = target instanceof Element && target.closest('a, button') !== null;
+    if (target === dialog || isControl) dialog.close();
   });
   button.hidden = false;
   button.addEventListener('click', open);

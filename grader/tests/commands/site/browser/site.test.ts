@@ -77,6 +77,20 @@ test('search works with the keyboard alone, without a server', async () => {
   await page.waitForURL(`**/${href}`);
 });
 
+test('typing among the results continues the query, and a button closes search', async () => {
+  const page = await openFile('index.html');
+  await page.click('#search');
+  await page.keyboard.type('votes');
+  for (const key of ['Backspace', 'd']) {
+    await page.keyboard.press('ArrowDown');
+    await page.waitForSelector('#finder a:focus');
+    await page.keyboard.press(key);
+  }
+  expect(await page.inputValue('#finder input')).toBe('voted');
+  await page.click('#finder >> text="Close"');
+  expect(await page.isVisible('#finder')).toBe(false);
+});
+
 test('keys that are pressed before the search index has loaded all count', async () => {
   const page = await openFile('index.html');
   const { promise: isTyped, resolve } = deferred<void>();
