@@ -159,6 +159,15 @@ export function showHeadline(look: 'good' | 'bad', ...content: readonly (Node | 
   report.scrollTop = 0;
 }
 
+/** Replaces the previous grade's report with what the grade in progress has found so far. */
+function replaceOldReport(...content: readonly Node[]): void {
+  const report = find('report');
+  report.replaceChildren(...content);
+  report.ariaBusy = 'false';
+  report.classList.remove('old');
+  find('stale').hidden = true;
+}
+
 /** Reports a hang as soon as it is detected, because the full report will be slow to arrive. */
 export function showHang(event: PageEvent, act: Act): void {
   const show = (text: string, place?: { readonly file: string; readonly line: number }): void => {
@@ -166,7 +175,8 @@ export function showHang(event: PageEvent, act: Act): void {
       text: `${place.file.split('/').at(-1)}:${place.line}`,
       action: { kind: 'code', path: place.file, line: place.line } as const,
     };
-    find('report').ariaBusy = 'false';
+    // A busy report is waiting to be replaced. Any other belongs to this grade, or outlasts it.
+    if (find('report').ariaBusy === 'true') replaceOldReport();
     showHeadline('bad', text, ...(link ? [' See ', createPiece(link, act), '.'] : []));
   };
   if (event.type === 'stalled')
@@ -259,9 +269,6 @@ export function showReport(result: PageResult, page: ReportPage, scope: string):
 export function showExplanation(lines: PageResult['lines'], { place, act }: ReportPage): void {
   const linkWords = createWordLinker();
   const rows = splitReport(lines, place).map((pieces) => createLine(pieces, act, linkWords));
-  const report = find('report');
-  report.replaceChildren(html('div', { class: 'lines early' }, ...rows));
-  report.classList.remove('old');
-  find('stale').hidden = true;
+  replaceOldReport(html('div', { class: 'lines early' }, ...rows));
   showHeadline('bad', 'Still grading. The first failure so far:');
 }
