@@ -4,7 +4,7 @@
  */
 import { NO_PASS } from '../../../practice/progress/pass-history.ts';
 import { readHistory, writeHistory, type GradeHistory } from '../../storage/history.ts';
-import type { SafeStorage } from '../../storage/safe-storage.ts';
+import { KEY_PREFIX, type SafeStorage } from '../../storage/safe-storage.ts';
 import type { EditorLab, Files } from '../editor-data.ts';
 import { identifyFiles } from './passes.ts';
 import type { PassingVersions } from './passing-versions.ts';
@@ -18,6 +18,12 @@ const toRecord = <T>(keys: readonly string[], value: T): Record<string, T> =>
 
 const nameKey = ({ id }: EditorLab, files: Files): string =>
   `position:${id} ${identifyFiles(files)}`;
+
+const HANDOVER_PREFIX = 'handover:';
+
+/** Whether a `storage` event comes from another tab's `handOver` of this lab. */
+export const isHandover = ({ id }: EditorLab, key: string | null, value: string | null): boolean =>
+  key === KEY_PREFIX + HANDOVER_PREFIX + id && value !== null;
 
 export class ReplacedProgress {
   readonly #storage: SafeStorage;
@@ -36,6 +42,14 @@ export class ReplacedProgress {
   /** Changes with each replacement, so that a grade can tell whether another tab has made one. */
   readMark({ id }: EditorLab): string | undefined {
     return this.#storage.get(`replaced:${id}`);
+  }
+
+  /** Asks the other tabs that have this lab's editor open to grade its withdrawn steps. */
+  handOver({ id }: EditorLab): void {
+    // This small write might succeed while storage is failing, and wrongly clear the warning.
+    if (this.#storage.problem) return;
+    this.#storage.set(HANDOVER_PREFIX + id, 'yes');
+    this.#storage.free(HANDOVER_PREFIX + id);
   }
 
   /** Withdraws the lab's results, and marks the steps to grade again. */

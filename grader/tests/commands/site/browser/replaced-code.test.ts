@@ -301,6 +301,25 @@ test('a reload resumes a regrade', async () => {
   expect(await readStanding(tab)).toEqual(earned);
 });
 
+test('another tab finishes the regrade of a tab that closes', async () => {
+  const { openTab } = await openProfile(browser);
+  const [closing, other] = [await openTab(EDITOR), await openTab(EDITOR)];
+  await closing.evaluate(HOLD_GRADES);
+  await takeAnswer(closing, 'A2');
+  await closing.close();
+  await waitForText(other, '#points', '9 of 100');
+  expect(await readStanding(other)).toEqual({ green: 'A1 A2', red: '', points: 9 });
+});
+
+test("an open tab regrades the files that another lab's editor has replaced", async () => {
+  const tab = await passA1();
+  const other = (await tab.context().newPage()) as Tab;
+  await other.goto(tab.url().replace('lab1-editor', 'lab3-editor'));
+  await openZip(other, { [CLIENT]: FAILS_A2 });
+  await waitForText(tab, '.headline', 'Step A1 passes');
+  expect(await readStanding(tab)).toEqual({ green: 'A1', red: '', points: 7 });
+});
+
 test("the current code's pass wins over a failure of older code that ends first", async () => {
   const { openTab } = await openProfile(browser);
   const [older, newer] = [await openTab(EDITOR), await openTab(EDITOR)];
