@@ -66,7 +66,10 @@ class BankTracker implements StateTracker {
         ? saved.map((one) => toChip(Number(one)))
         : [{ ...toChip(number), stage: 'begun' }];
       this.#paid.push(number);
-      return toEvents('pays', `The bank pays deposit #${number} into the account.`);
+      const payment = `The bank pays deposit #${number} into the account.`;
+      if (this.#remembered?.length !== 0) return toEvents('pays', payment);
+      const reason = `The client has already acknowledged #${number}, so the bank forgets it again.`;
+      return toEvents('pays', `${payment} ${reason}`);
     }
     if (event.type !== 'send') return [];
     const number = readNumber(event.message);

@@ -204,6 +204,13 @@ describe('in a game', () => {
     expect(await read('late-copy', 'call; >; call; >; crash')).toEqual(['#2']);
   });
 
+  test('the narration says why the bank remembers nothing after paying a late copy', async () => {
+    const game = readSolution(find('late-copy'));
+    const position = await play(find('late-copy'), game);
+    expect(position.cards[1]?.lines[1]?.chips).toEqual([]);
+    expect(narrate(game, position)).toContain('already acknowledged #1');
+  });
+
   test('Back undoes a move or a round, and stops at the start', () => {
     const moved = addMove(NEW_GAME, { do: 'timeout', node: 'n1' });
     expect(goBack(addRound(moved))).toEqual(moved);

@@ -234,6 +234,7 @@ test.each(readRecordedGames())("an earlier release's link opens at its win", asy
 test('a level fits a phone, and tells a screen reader its state but not its solution', async () => {
   const page = await openElection({ width: 390, height: 664 });
   expect((await page.locator('.board').boundingBox())?.height).toBeLessThanOrEqual(664);
+  expect((await page.locator('.levels a').first().boundingBox())?.width).toBeGreaterThanOrEqual(44);
   const tree = await page.locator('.game').ariaSnapshot();
   expect(tree).toMatch(/group "n2":\n.*follower term 1\n.*for n1 \(only in memory\)/);
   expect(tree).toContain('link "Build it yourself in Lab 3."');
