@@ -8,7 +8,7 @@ import {
 import type { GradeHistory, ScenarioPass } from '../../storage/history.ts';
 import { nameLab, type EditorContext } from '../text/commands.ts';
 import { isLabFinished, isPartFinished } from '../work/passes.ts';
-import type { Guide } from './guide.ts';
+import type { ResultsContext } from './results-context.ts';
 import { button, find, html } from './elements.ts';
 
 const COUNTS = [
@@ -68,38 +68,35 @@ type Part = EditorContext['lab']['parts'][number];
 const createLink = (href: string, text: string): HTMLElement =>
   html('a', { href, target: '_blank' }, text);
 
-function listWaysAfterLab(
-  { lab, labs, pages }: EditorContext,
-  history: GradeHistory,
-  guide: Guide,
-) {
+/** A link or a button, or several elements that belong together. An empty value is left out. */
+type Way = HTMLElement | HTMLElement[] | '' | undefined;
+
+function listWaysAfterLab({ place, guide, guard }: ResultsContext, history: GradeHistory): Way[] {
+  const { lab, labs, pages } = place;
   const debrief = pages[`solutions/${lab.folder}/DEBRIEF.md`]?.file;
   const challenge = lab.parts
     .flatMap((part) => (part.challenge ? part.steps : []))
     .find(({ id }) => history.steps[id] !== 'complete');
   const next = labs[labs.findIndex(({ id }) => id === lab.id) + 1];
+  const onward = next
+    ? html('a', { href: `${next.id}-editor.html` }, `Continue to ${nameLab(next.id)}: ${next.title}`)
+    : html('a', { href: 'papers.html' }, 'What to read next');
   return [
     debrief && createLink(debrief, 'Read the debrief: how we solved it, and why'),
     challenge &&
       button(`Try the challenge, step ${challenge.id}`, () => guide.showStep(challenge.id), {
         class: 'inline',
       }),
-    next
-      ? html(
-          'a',
-          { href: `${next.id}-editor.html` },
-          `Continue to ${nameLab(next.id)}: ${next.title}`,
-        )
-      : html('a', { href: 'papers.html' }, 'What to read next'),
+    guard.addDownload(onward),
   ];
 }
 
 function listWaysAfterPart(
-  { lab, pages }: EditorContext,
+  { place, guide, guard }: ResultsContext,
   part: Part,
   history: GradeHistory,
-  guide: Guide,
-) {
+): Way[] {
+  const { lab, pages } = place;
   const isOpen = ({ id }: { id: string }): boolean => history.steps[id] !== 'complete';
   const unfinished = lab.parts.filter(({ steps }) => steps.some(isOpen));
   const required = unfinished.filter(({ challenge }) => !challenge);
@@ -109,9 +106,11 @@ function listWaysAfterPart(
   return [
     next &&
       step &&
-      button(`Continue to part ${next.id}: ${next.title}`, () => guide.continueTo(step.id), {
-        class: 'inline bold',
-      }),
+      guard.addDownload(
+        button(`Continue to part ${next.id}: ${next.title}`, () => guide.continueTo(step.id), {
+          class: 'inline bold',
+        }),
+      ),
     questions &&
       createLink(
         `${questions.file}#lab-${lab.id.slice(3)}`,
@@ -123,26 +122,23 @@ function listWaysAfterPart(
 
 /** @param part the finished part, or undefined if the whole lab is finished */
 function createCard(
-  place: EditorContext,
+  context: ResultsContext,
   part: Part | undefined,
   history: GradeHistory,
   codeHash: string,
-  guide: Guide,
 ): HTMLElement {
-  const { lab } = place;
+  const { lab } = context.place;
   const passes = Object.entries(history.passes ?? {}).filter(
     ([id, pass]) => pass.stamp === codeHash && (!part || part.scenarios.includes(id)),
   );
-  const ways = part
-    ? listWaysAfterPart(place, part, history, guide)
-    : listWaysAfterLab(place, history, guide);
+  const ways = part ? listWaysAfterPart(context, part, history) : listWaysAfterLab(context, history);
   return html(
     'section',
     { class: 'finish' },
     html('h2', {}, `✓ ${part ? `Part ${part.id}` : nameLab(lab.id)} is complete`),
     html('p', {}, `Your code passed ${passes.length} scenarios, with no rule violations in:`),
     createCounts(passes.map(([, pass]) => pass)),
-    html('ul', {}, ...ways.flatMap((way) => (way ? html('li', {}, way) : []))),
+    html('ul', {}, ...ways.flatMap((way) => (way ? html('li', {}, ...[way].flat()) : []))),
     ...createCosts(passes),
     ...createComparison(lab, passes),
     html('p', { class: 'dim' }, 'To back up or submit this code, use “Download zip”.'),
@@ -156,23 +152,21 @@ function createCard(
 export class FinishCard {
   /** Identifies the card that is shown, if there is one. */
   key: string | undefined;
-  readonly #place: EditorContext;
-  readonly #guide: Guide;
+  readonly #context: ResultsContext;
   #completed: { readonly part: string; readonly step: string } | undefined;
 
-  constructor(place: EditorContext, guide: Guide) {
-    this.#place = place;
-    this.#guide = guide;
+  constructor(context: ResultsContext) {
+    this.#context = context;
   }
 
   noteCompleted(part: string | undefined): void {
-    if (part !== undefined) this.#completed = { part, step: this.#guide.step };
+    if (part !== undefined) this.#completed = { part, step: this.#context.guide.step };
   }
 
   /** @param codeHash the hash of the current code */
   update(history: GradeHistory, codeHash: string): void {
-    const { lab } = this.#place;
-    const { step } = this.#guide;
+    const { lab } = this.#context.place;
+    const { step } = this.#context.guide;
     if (this.#completed?.step !== step) this.#completed = undefined;
     const isLab = isLabFinished(lab, history, codeHash);
     const part = lab.parts
@@ -181,7 +175,7 @@ export class FinishCard {
     const key = isLab || part ? `${part?.id ?? lab.id} ${codeHash}` : undefined;
     if (key === this.key) return;
     this.key = key;
-    const cards = key ? [createCard(this.#place, part, history, codeHash, this.#guide)] : [];
+    const cards = key ? [createCard(this.#context, part, history, codeHash)] : [];
     find('finish').replaceChildren(...cards);
   }
 }

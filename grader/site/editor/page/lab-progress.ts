@@ -17,7 +17,7 @@ export class LabProgress {
 
   constructor(context: ResultsContext) {
     this.#context = context;
-    this.card = new FinishCard(context.place, context.guide);
+    this.card = new FinishCard(context);
   }
 
   show(): void {
@@ -31,13 +31,14 @@ export class LabProgress {
 
   /** Keeps a copy of the graded code, if it has passed a step. */
   keepIfPassing({ result, files, codeHash }: Graded): void {
-    const { place, passingVersions } = this.#context;
+    const { place, passingVersions, guard } = this.#context;
     const { stepStamps = {} } = result.history;
     const steps = Object.keys(stepStamps).filter((step) => stepStamps[step] === codeHash);
     if (steps.length === 0) return;
     const own = Object.entries(files).filter(([path]) => path.startsWith(folderOf(place.lab)));
     const version = { lab: place.lab.id, stamp: codeHash, steps, time: Date.now() };
     passingVersions.keep({ ...version, files: Object.fromEntries(own) });
+    guard.requestPersistence();
   }
 
   /**

@@ -5,6 +5,14 @@ import { nameLab } from '../text/commands.ts';
 import type { ReportContext, ReportPiece } from '../text/report-pieces.ts';
 import { button, html, openDialog, type Act } from './elements.ts';
 import type { Guide } from './guide.ts';
+import type { StorageGuard } from './storage-guard.ts';
+
+type OfferContext = {
+  readonly guide: Guide;
+  readonly guard: StorageGuard;
+  readonly place: ReportContext;
+  readonly act: Act;
+};
 
 /** Creates the buttons for investigating the first failure. */
 export function createFailureButtons(result: PageResult, guide: Guide, act: Act): HTMLElement[] {
@@ -95,10 +103,10 @@ function createRunButton({ grade, failed }: PageResult, act: Act): HTMLElement[]
 
 export const createOffers = (
   result: PageResult,
-  { guide, place, act }: { guide: Guide; place: ReportContext; act: Act },
+  { guide, guard, place, act }: OfferContext,
 ): HTMLElement[] => [
   ...createFailureButtons(result, guide, act),
-  ...createNextButton(result, guide, act),
+  ...createNextButton(result, guide, act).flatMap((next) => guard.addDownload(next)),
   ...createOwnFailureOffers(result, place, act),
   ...createRunButton(result, act),
 ];

@@ -22,10 +22,11 @@ export class ReportPane {
 
   constructor(context: ResultsContext) {
     this.#context = context;
-    const { place, work, guide, layout, act } = context;
+    const { place, work, guide, guard, layout, act } = context;
     const hasFile = (path: string): boolean => work.read(path) !== undefined;
     const hasRule = (rule: string): boolean => guide.hasRule(rule);
-    this.page = { guide, layout, act, place: { ...place, hasFile, hasRule, hasRun: () => true } };
+    const reportPlace = { ...place, hasFile, hasRule, hasRun: () => true };
+    this.page = { guide, guard, layout, act, place: reportPlace };
   }
 
   /**

@@ -11,12 +11,14 @@ import { splitReport, type ReportPiece, type ReportContext } from '../text/repor
 import { createWordLinker, type WordLinker } from './glossary-words.ts';
 import type { Guide } from './guide.ts';
 import { createSimilarHint } from './similar-hint.ts';
+import type { StorageGuard } from './storage-guard.ts';
 import { createFailureButtons, createOffers, repeatsNextButton } from './report-offers.ts';
 import { createPiece, find, html, type Act } from './elements.ts';
 
 /** What a report needs from the page around it. */
 export type ReportPage = {
   readonly guide: Guide;
+  readonly guard: StorageGuard;
   readonly place: ReportContext;
   readonly layout: PanelMemory;
   readonly act: Act;
@@ -253,7 +255,7 @@ export function showReport(result: PageResult, page: ReportPage, scope: string):
   const lines = splitReport([...result.lines.slice(0, -1), ...score], place).filter(
     (line) => !repeatsNextButton(line, result, guide),
   );
-  const buttons = createOffers(result, { guide, place, act });
+  const buttons = createOffers(result, page);
   report.replaceChildren(
     html('div', { class: 'offers' }, ...buttons),
     ...createLines(lines, act, result.failed[0]?.scenario),

@@ -8,6 +8,7 @@ import type { CodePane } from './code-pane.ts';
 import type { Act } from './elements.ts';
 import type { Guide } from './guide.ts';
 import type { ProgramFiles } from './program-files.ts';
+import type { StorageGuard } from './storage-guard.ts';
 import type { TypeHelp } from './type-help.ts';
 
 /** The parts of the editor that grading and its displays work with. */
@@ -19,6 +20,7 @@ export type ResultsContext = {
   readonly program: ProgramFiles;
   readonly passingVersions: PassingVersions;
   readonly replaced: ReplacedProgress;
+  readonly guard: StorageGuard;
   readonly guide: Guide;
   readonly code: CodePane;
   readonly types: TypeHelp;
