@@ -79,7 +79,11 @@ function listWaysAfterLab({ place, guide, guard }: ResultsContext, history: Grad
     .find(({ id }) => history.steps[id] !== 'complete');
   const next = labs[labs.findIndex(({ id }) => id === lab.id) + 1];
   const onward = next
-    ? html('a', { href: `${next.id}-editor.html` }, `Continue to ${nameLab(next.id)}: ${next.title}`)
+    ? html(
+        'a',
+        { href: `${next.id}-editor.html` },
+        `Continue to ${nameLab(next.id)}: ${next.title}`,
+      )
     : html('a', { href: 'papers.html' }, 'What to read next');
   return [
     debrief && createLink(debrief, 'Read the debrief: how we solved it, and why'),
@@ -131,7 +135,9 @@ function createCard(
   const passes = Object.entries(history.passes ?? {}).filter(
     ([id, pass]) => pass.stamp === codeHash && (!part || part.scenarios.includes(id)),
   );
-  const ways = part ? listWaysAfterPart(context, part, history) : listWaysAfterLab(context, history);
+  const ways = part
+    ? listWaysAfterPart(context, part, history)
+    : listWaysAfterLab(context, history);
   return html(
     'section',
     { class: 'finish' },
