@@ -68,7 +68,7 @@ class BankTracker implements StateTracker {
       this.#paid.push(number);
       const payment = `The bank pays deposit #${number} into the account.`;
       if (this.#remembered?.length !== 0) return toEvents('pays', payment);
-      const reason = `The client has already acknowledged #${number}, so the bank forgets it again.`;
+      const reason = `The client has already acknowledged #${number}, so the bank forgets it.`;
       return toEvents('pays', `${payment} ${reason}`);
     }
     if (event.type !== 'send') return [];
