@@ -32,14 +32,17 @@ const findAll = <E extends HTMLElement>(selector: string): E[] => [
 const readVisit = (): Partial<Visit> => (history.state as Visit | null) ?? {};
 
 /**
- * Names elements by the start of their text in the static HTML. Their positions wouldn't do, since
- * a served page reloads when a grade or an edit adds or removes elements.
+ * Names elements by their heading and the start of their text in the static HTML. Their positions
+ * wouldn't do, since a served page reloads when a grade or an edit adds or removes elements.
  */
-function nameElements<E extends HTMLElement>(elements: readonly E[]): Map<string, E> {
+function nameElements<E extends HTMLElement>(selector: string): Map<string, E> {
   const named = new Map<string, E>();
   const counts = new Map<string, number>();
-  for (const element of elements) {
-    const text = element.textContent.trim().slice(0, NAME_LENGTH);
+  let heading = '';
+  for (const element of findAll<E>(`${HEADING}, ${selector}`)) {
+    if (element.matches(HEADING)) heading = element.id;
+    if (!element.matches(selector)) continue;
+    const text = `${heading} ${element.textContent.trim().slice(0, NAME_LENGTH)}`;
     const count = counts.get(text) ?? 0;
     counts.set(text, count + 1);
     named.set(`${count} ${text}`, element);
@@ -53,12 +56,10 @@ const findBox = (block: HTMLElement): HTMLElement => block.closest(CLOSED_FOLD) 
 const measureTop = (block: HTMLElement): number => findBox(block).getBoundingClientRect().top;
 
 export class PlaceKeeper {
-  readonly #folds = nameElements(findAll<HTMLDetailsElement>('details'));
+  readonly #folds = nameElements<HTMLDetailsElement>('details');
   /** An interactive figure replaces its own contents, and the setup above it. */
   readonly #blocks = nameElements(
-    findAll(`${HEADING}, p, li, pre, tr, figure`).filter(
-      (block) => !block.matches('figure *, .setup, .setup *'),
-    ),
+    `:is(${HEADING}, p, li, pre, tr, figure):not(figure *, .setup, .setup *)`,
   );
   readonly #figures = findAll('figure.run');
   /** The answers' folds that were open on the last visit, and haven't been downloaded yet. */

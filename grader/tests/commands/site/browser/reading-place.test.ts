@@ -148,12 +148,12 @@ test('each figure keeps its changes and its link, although the URL has only the 
     await figure.getByLabel('Previous event').click();
   }
   expect(tab.url()).toContain('#run=lab4+lease');
+  await expectToReturn(tab, () => Promise.all([first, second].map(readFigure)));
   await first.getByText('Copy link').click();
   await first.getByText('Copied').waitFor();
   expect(await tab.evaluate('navigator.clipboard.readText()')).toBe(
     tab.url().replace('+lease', '+asked-twice'),
   );
-  await expectToReturn(tab, () => Promise.all([first, second].map(readFigure)));
 });
 
 test("Reload and Back keep an experiment's parameter", async () => {

@@ -32,25 +32,28 @@ const [url] = /http:\S+\//.exec(output);
 const readFrontPage = async (): Promise<string> => (await fetch(url)).text();
 
 test("a lab's card has no caption until there is progress, and leads to the work", async () => {
-  await course.run(['grade', 'lab1a1']);
-  await expect.poll(readFrontPage).toContain('Continue with Lab 1');
-  const { openTab } = await openProfile(browser);
-  const tab = await openTab(url);
-  const readCard = () =>
-    tab.locator('[data-lab=lab1] :is(.standing, .doors > :first-child)').allInnerTexts();
-  const gradeInEditor = async (steps: object): Promise<void> => {
-    const history = JSON.stringify({ steps, time: Date.now() });
-    await tab.evaluate(`localStorage['partial-failure:history:lab1'] = '${history}'`);
-    await tab.reload();
+  const tab = await (await openProfile(browser)).openTab(`${url}notes.html`);
+  // A live reload could interrupt the reading of the card.
+  await tab.route(/version/, (route) => route.abort());
+  const readCard = async (): Promise<string[]> => {
+    await tab.goto(url);
+    return tab.locator('[data-lab=lab1] :is(.standing, .doors > :first-child)').allInnerTexts();
   };
+  const gradeInEditor = (steps: object) =>
+    tab.evaluate(`localStorage['partial-failure:history:lab1'] =
+      '${JSON.stringify({ steps, time: Date.now() })}'`);
+  fs.rmSync(course.path('labs/lab1-rpc/asking.ts'));
+  await course.run(['reset', 'lab1', '--yes']);
+  await course.run(['grade', 'lab1a1']);
+  await expect.poll(readFrontPage).toMatch(/data-time="[1-9].*"\s+data-has-work="false"/);
   expect(await readCard()).toEqual(['', 'Open the editor']);
   await gradeInEditor({});
   expect(await readCard()).toEqual(['', 'Open the editor']);
 
   course.write(CLIENT, CORRECT_CLIENT);
-  await tab.waitForSelector('[data-lab=lab1] .doors > [href="lab1.html"]:first-child');
+  await expect.poll(readCard).toEqual(['', 'Assignment']);
   await course.run(['grade', 'lab1a1']);
-  await tab.waitForSelector('[data-lab=lab1] .points');
+  await expect.poll(readFrontPage).toContain('7 of 100 points');
   await gradeInEditor({});
   expect(await readCard()).toEqual([expect.stringMatching(/^Your code in labs/), 'Assignment']);
   await gradeInEditor({ A1: 'complete' });
@@ -91,7 +94,8 @@ test.each([1280, 390])(
     course.write(CLIENT, CLIENT_THAT_BREAKS_A1);
     await course.run(['grade', 'lab1a1']);
     await expect.poll(readFrontPage).toContain('lab1-A1-report');
-    const profile = await openProfile(browser, { viewport: { width, height: 500 } });
+    // A taller window would reach the end of the shorter page.
+    const profile = await openProfile(browser, { viewport: { width, height: 300 } });
     const tab = await profile.openTab(url);
     await tab.click('.failure summary');
     await tab.$eval('#lab1-A1-report li', (event) => event.scrollIntoView());
