@@ -31,6 +31,35 @@ const [url] = /http:\S+\//.exec(output);
 
 const readFrontPage = async (): Promise<string> => (await fetch(url)).text();
 
+test("a lab's card has no caption until there is progress, and leads to the work", async () => {
+  const tab = await (await openProfile(browser)).openTab(`${url}notes.html`);
+  // A live reload could interrupt the reading of the card.
+  await tab.route(/version/, (route) => route.abort());
+  const readCard = async (): Promise<string[]> => {
+    await tab.goto(url);
+    return tab.locator('[data-lab=lab1] :is(.standing, .doors > :first-child)').allInnerTexts();
+  };
+  const gradeInEditor = (steps: object) =>
+    tab.evaluate(`localStorage['partial-failure:history:lab1'] =
+      '${JSON.stringify({ steps, time: Date.now() })}'`);
+  fs.rmSync(course.path('labs/lab1-rpc/asking.ts'));
+  await course.run(['reset', 'lab1', '--yes']);
+  await course.run(['grade', 'lab1a1']);
+  await expect.poll(readFrontPage).toMatch(/data-time="[1-9].*"\s+data-has-work="false"/);
+  expect(await readCard()).toEqual(['', 'Open the editor']);
+  await gradeInEditor({});
+  expect(await readCard()).toEqual(['', 'Open the editor']);
+
+  course.write(CLIENT, CORRECT_CLIENT);
+  await expect.poll(readCard).toEqual(['', 'Assignment']);
+  await course.run(['grade', 'lab1a1']);
+  await expect.poll(readFrontPage).toContain('7 of 100 points');
+  await gradeInEditor({});
+  expect(await readCard()).toEqual([expect.stringMatching(/^Your code in labs/), 'Assignment']);
+  await gradeInEditor({ A1: 'complete' });
+  expect(await readCard()).toEqual(['Your code in the editor', 'Open the editor']);
+});
+
 test('the front page shows a grade that ends before its first poll', async () => {
   const tab = await (await openProfile(browser)).openTab(`${url}notes.html`);
   const { promise: isGraded, resolve } = deferred<void>();
@@ -58,6 +87,28 @@ test("a step's report stays on the front page when another step is graded", asyn
   await tab.waitForSelector('#lab1-A1-report', { state: 'detached' });
   expect(fs.existsSync(course.path('.grades/lab1.failures.json'))).toBe(false);
 });
+
+test.each([1280, 390])(
+  "at %i px, the front page stays in place when a failed step's report disappears",
+  async (width) => {
+    course.write(CLIENT, CLIENT_THAT_BREAKS_A1);
+    await course.run(['grade', 'lab1a1']);
+    await expect.poll(readFrontPage).toContain('lab1-A1-report');
+    // A taller window would reach the end of the shorter page.
+    const profile = await openProfile(browser, { viewport: { width, height: 300 } });
+    const tab = await profile.openTab(url);
+    await tab.click('.failure summary');
+    await tab.$eval('#lab1-A1-report li', (event) => event.scrollIntoView());
+    const measureTop = async () => (await tab.locator('h3#lab1').boundingBox()).y;
+    const top = await measureTop();
+
+    course.write(CLIENT, CORRECT_CLIENT);
+    await course.run(['grade', 'lab1a1']);
+    await tab.waitForSelector('#lab1-A1-report', { state: 'detached' });
+    await tab.waitForSelector('.game[data-now]');
+    expect(Math.abs((await measureTop()) - top)).toBeLessThan(2);
+  },
+);
 
 test("a lab's figures are built only for a page that shows them", async () => {
   // Building Lab 2's figures then prints an error.

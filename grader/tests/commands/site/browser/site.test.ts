@@ -77,6 +77,20 @@ test('search works with the keyboard alone, without a server', async () => {
   await page.waitForURL(`**/${href}`);
 });
 
+test('typing among the results continues the query, and a button closes search', async () => {
+  const page = await openFile('index.html');
+  await page.click('#search');
+  await page.keyboard.type('votes');
+  for (const key of ['Backspace', 'd']) {
+    await page.keyboard.press('ArrowDown');
+    await page.waitForSelector('#finder a:focus');
+    await page.keyboard.press(key);
+  }
+  expect(await page.inputValue('#finder input')).toBe('voted');
+  await page.click('#finder >> text="Close"');
+  expect(await page.isVisible('#finder')).toBe(false);
+});
+
 test('keys that are pressed before the search index has loaded all count', async () => {
   const page = await openFile('index.html');
   const { promise: isTyped, resolve } = deferred<void>();
@@ -220,6 +234,7 @@ test.each(readRecordedGames())("an earlier release's link opens at its win", asy
 test('a level fits a phone, and tells a screen reader its state but not its solution', async () => {
   const page = await openElection({ width: 390, height: 664 });
   expect((await page.locator('.board').boundingBox())?.height).toBeLessThanOrEqual(664);
+  expect((await page.locator('.levels a').first().boundingBox())?.width).toBeGreaterThanOrEqual(44);
   const tree = await page.locator('.game').ariaSnapshot();
   expect(tree).toMatch(/group "n2":\n.*follower term 1\n.*for n1 \(only in memory\)/);
   expect(tree).toContain('link "Build it yourself in Lab 3."');
