@@ -63,11 +63,15 @@ export function useNewerBuiltIns(): unknown[] {
   ]);
 }
 
+/** Stubs that are newer than the digest that the test expects. */
+const NEWER_STUBS = ['DisposableStack', 'AsyncDisposableStack'];
+
 /** Lists every global and its methods. The list must be the same on every Node version. */
 export function listNames(): string[] {
   const listKeys = (owner: unknown): string[] =>
     Object(owner) === owner ? Object.getOwnPropertyNames(owner) : [];
   return Object.entries(Object.getOwnPropertyDescriptors(globalThis))
+    .filter(([name]) => !NEWER_STUBS.includes(name))
     .flatMap(([name, { value }]) => [
       name,
       ...[...listKeys(value), ...listKeys(value?.prototype)].map((key) => `${name}.${key}`),
