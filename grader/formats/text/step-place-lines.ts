@@ -12,7 +12,8 @@ const formatPlace = ({ file, line }: Place): string => `${file}:${line}`;
 
 function formatReading(reading: Reading, assignment: Place, step: string): string {
   if (reading.endsAtPrompt) return `${formatPlace(reading)}  until it says to do ${step}`;
-  return formatPlace(reading) + (reading.file === assignment.file ? '  up to part A' : '');
+  if (reading.file !== assignment.file) return formatPlace(reading);
+  return `${formatPlace(reading)}  ${reading.line === 1 ? 'up to part A' : 'only that section'}`;
 }
 
 /** Says what to read before a step, and where the assignment describes it. */

@@ -17,7 +17,8 @@ test.each([
   '(() => { function check() {} check(); })(); (() => check())();',
   'const a = { check() {} }; function f(b) { check(b); }',
 ])('a call of a name that nothing declares is explained: %s', (code) => {
-  expect(describe(code)).toBe(`${TEXT}. The name check is not defined: import or declare it.`);
+  const advice = 'import or declare it (`import type` brings in only types)';
+  expect(describe(code)).toBe(`${TEXT}. The name check is not defined: ${advice}.`);
 });
 
 test.each([
