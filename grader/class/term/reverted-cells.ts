@@ -38,13 +38,20 @@ export function recordReplacedCells(
 }
 
 /** Returns what the instructor has put in a cell since the last run, if anything. */
-function findNewText(record: StudentRecord, before: RowSnapshot, key: string): string | undefined {
+function findNewText(
+  { editsDuringRun }: GradingSession,
+  record: StudentRecord,
+  before: RowSnapshot,
+  key: string,
+): string | undefined {
   const written = before.uneditedCells?.[key] ?? '';
   const edit = record.manualEdits[key];
-  if (edit !== undefined)
-    return isSameCell(edit, written) && isSameCell(edit, before.manualEdits[key])
-      ? undefined
-      : edit;
+  if (edit !== undefined) {
+    // The run itself brings back an old edit when its assignment returns to a shared column.
+    const typedBefore = isSameCell(before.cells?.[key], written) ? undefined : before.cells?.[key];
+    const typed = editsDuringRun.get(record)?.[key] ?? typedBefore;
+    return typed !== undefined && isSameCell(edit, typed) ? edit : undefined;
+  }
 
   // An empty cell gets its computed score back, so it only matters if it replaced a better grade.
   const isCleared = written !== '' && before.cells?.[key] === undefined;
@@ -69,7 +76,7 @@ export function listRevertedCells(
 ): RevertedCell[] {
   return [...session.before.rows].flatMap(([record, before]) =>
     listGradeKeys(session).flatMap((key) => {
-      const older = before.cells && findNewText(record, before, key);
+      const older = before.cells && findNewText(session, record, before, key);
       if (older === undefined) return [];
       const inBackups = backups
         .filter(({ columnKeys }) => columnKeys.includes(key))
