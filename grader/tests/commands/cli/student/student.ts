@@ -155,6 +155,6 @@ export class Student {
       new RegExp(`Part ${id} (is complete|passes)\\.${pointer}`),
     );
     if (!this.#habits.skipsSecondLook)
-      expect(this.#transcript).toContain(`A second look at part ${id}`);
+      expect(this.#transcript).toMatch(new RegExp(`A second look at parts? (\\w, )*${id}:`));
   }
 }
