@@ -110,6 +110,10 @@ describe("an export that lacks the last table's grades", () => {
     term.cells.bert = '30';
     expect(await term.grade()).toEqual(lacks('Bert'));
     term.edit('bert', '30');
+    // Saving the first run's table over this one would give the same file, so the run asks once.
+    const { code, said } = await term.grade();
+    expect([code, term.grades]).toEqual([1, '70,30,56,']);
+    expect(said).toMatch(/older copy of the table.*Bert \(bert\): (56|60) → 30/);
     expect([(await term.grade()).code, term.grades]).toEqual([0, '70,30,56,']);
   });
 
