@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { Session } from 'node:inspector';
+import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { parentPort, workerData } from 'node:worker_threads';
 import { SUBMISSION_FILE } from '../../language/evaluate.ts';
@@ -99,7 +100,8 @@ function exitWithParent(): void {
  */
 function listenForDroppedTasks({ sharedMemory }: WatchdogData): void {
   const ints = new Int32Array(sharedMemory);
-  const input = fs.createReadStream('', { fd: 0 });
+  // A file stream would block in its read, and keep a host that has crashed from exiting.
+  const input = new Socket({ fd: 0, writable: false });
   createInterface({ input })
     .on('line', (line) => Atomics.store(ints, DROPPED_TASK_SLOT, Number(line)))
     // Without this pipe, the parent kills the host instead.
