@@ -215,6 +215,15 @@ test('a lab that is complete says what comes next', () => {
   ]);
 });
 
+test('a grade that completes two parts and the lab points to the last questions', () => {
+  const grade = gradeWith(['pass', 'pass', 'pass', 'pass'], 'CD');
+  expect(nextStepLines(grade, style).slice(0, 3)).toEqual([
+    'Part D is complete.',
+    'Do you know why it works? Try question 1.6: notes/questions.md#lab-1',
+    'Lab 1 is complete. Read "When you are done" in labs/lab1-rpc/README.md.',
+  ]);
+});
+
 /**
  * Builds a result in which part `id` passes for the first time. `isComplete` selects the steps that
  * were already complete.
