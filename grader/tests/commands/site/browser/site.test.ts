@@ -64,6 +64,40 @@ test.each(KINDS)('%s is accessible at phone and desktop sizes', async (name) => 
   }
 });
 
+test.each(['light', 'dark'] as const)(
+  'in %s mode, a table is shaded at each edge past which it continues',
+  async (colorScheme) => {
+    const viewport = { width: 390, height: 900 };
+    const page = await openFile('12-raft-log.html', { viewport, colorScheme });
+    const table = page.locator('.table', { hasText: 'what you read or think' });
+    const firstRow = table.locator('tbody tr').first();
+
+    /** Scrolls the table by a fraction of its overflow, and compares its edges with its middle. */
+    const findShadedEdges = async (fraction: number) => {
+      await firstRow.scrollIntoViewIfNeeded();
+      await table.evaluate((element, share) => {
+        element.scrollLeft = share * (element.scrollWidth - element.clientWidth);
+      }, fraction);
+      const { x, width } = await table.boundingBox();
+      // The row's padding has no text, so its pixels show the background.
+      const y = (await firstRow.boundingBox()).y + 3;
+      const readPixel = (offset: number) =>
+        page.screenshot({ clip: { x: x + offset, y, width: 1, height: 1 } });
+      const middle = await readPixel(width / 2);
+      return {
+        left: !middle.equals(await readPixel(2)),
+        right: !middle.equals(await readPixel(width - 3)),
+      };
+    };
+
+    expect(await findShadedEdges(0)).toEqual({ left: false, right: true });
+    expect(await findShadedEdges(0.5)).toEqual({ left: true, right: true });
+    expect(await findShadedEdges(1)).toEqual({ left: true, right: false });
+    await page.setViewportSize({ width: 1440, height: 900 });
+    expect(await findShadedEdges(0)).toEqual({ left: false, right: false });
+  },
+);
+
 test('search works with the keyboard alone, without a server', async () => {
   const page = await openFile('index.html');
   await page.keyboard.press('Control+k');
